@@ -148,6 +148,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     options.film = true;
     std::unique_ptr<views::FilmWriter> writer;
     QImage last;
+    views::Transition transition;
     const int frames = std::max(1, int(std::lround(wholeMs / frameMs)));
     for (int i = 0; i < frames; ++i) {
         if (progress && !progress(double(i) / frames)) return {Kind::Cancelled};
@@ -158,6 +159,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
         if (!writer)
             if (const QString why = views::whyNoPixels(frame, options); !why.isEmpty())
                 return failed(why);
+        options.transition = {&transition, i * frameMs};
         if (const QImage image = views::renderImage(frame, options); !image.isNull()) last = image;
         if (!writer)
             writer = views::filmWriter(

@@ -52,9 +52,38 @@ void MomentMaker::tell(Moment& moment) {
     // A lesson's sentence has the arrow of the story, where that tells the same beat.
     if (told && told->step && !frame.asks && !lesson_->isLeft()) frame.step = told->step;
     frame.messages = frame.teaches = lesson_ && !lesson_->isLeft();
+    told = addLeadIn(moment, told);
     if (told && !frame.asks && says() != Narrator::Says::NoCauses) addChoice(frame, *told);
     if (frame.story && !frame.step && !frame.choice && says() == Narrator::Says::All)
         addRefusal(frame);
+}
+
+// The coming step has the caption while its cause travels. Rows and verdicts wait for its result.
+// Returns the step that the caption tells.
+const diagram::Director::Told* MomentMaker::addLeadIn(Moment& moment,
+                                                      const diagram::Director::Told* told) const {
+    views::Frame& frame = moment.frame;
+    const diagram::Director& director = lookahead_.director();
+    const diagram::Director::Told* leading = director.leadingAt(movie_);
+    if (leading && says() == Narrator::Says::All && !moment.building && !frame.teaches) {
+        told = leading;
+        frame.story = told->story;
+        frame.step = told->story->steps.back();
+        frame.caption = Narrator::captionOf(*told->story, says());
+    }
+    if (!told || !told->story || told->leadsFrom == told->movie) return told;
+
+    if (frame.step)
+        frame.lead = std::min(1.0, (movie_ - told->leadsFrom) / (told->movie - told->leadsFrom));
+
+    const story::Step& step = *told->story->steps.back();
+    const diagram::Director::Told* next = director.toldAfter(movie_);
+    const bool startsNext = next && next->story &&
+                            next->story->steps.back()->milestone == story::Milestone::Started &&
+                            next->story->steps.back()->pod == step.pod;
+    if (startsNext || (frame.step && step.milestone == story::Milestone::Scheduled))
+        frame.heldPod = step.pod;
+    return told;
 }
 
 // A later action may have changed the reasons.
@@ -68,7 +97,7 @@ void MomentMaker::addRefusal(views::Frame& frame) {
 
 void MomentMaker::addChoice(views::Frame& frame, const diagram::Director::Told& told) {
     if (frame.step)
-        frame.choice = choice_.of(*frame.step->beat, history_, *frame.picture);
+        frame.choice = choice_.of(*frame.step->beat, history_, *frame.picture, told.decision);
     else if (told.cue >= 0)
         frame.choice = choice_.of(told.beat, history_, *frame.picture);
 
@@ -89,7 +118,7 @@ void MomentMaker::addStore(Moment& moment, cluster::Picture& picture) {
     const cluster::ToldWrite told = toldWriteOf(frame);
     picture.store =
         stores_.make(history_.world(), picture, storeQuery_.value_or(cluster::StoreQuery{}), told);
-    if (told.revision == 0 || !picture.store->endsAtToldEntry || frame.teaches ||
+    if (told.revision == 0 || frame.leadsIn() || !picture.store->endsAtToldEntry || frame.teaches ||
         says() != Narrator::Says::All)
         return;
 

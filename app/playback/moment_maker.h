@@ -44,6 +44,8 @@ private:
     sim::Time trailBegin() const;
     void tell(Moment& moment);
     void addStore(Moment& moment, cluster::Picture& picture);
+    const diagram::Director::Told* addLeadIn(Moment& moment,
+                                             const diagram::Director::Told* told) const;
     void addRefusal(views::Frame& frame);
     void addComparison(Moment& moment, sim::Time trail);
     void addChoice(views::Frame& frame, const diagram::Director::Told& told);

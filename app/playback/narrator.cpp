@@ -25,7 +25,7 @@ bool isBeingTold(const Moment& moment, const diagram::Director& director) {
     const diagram::Director::Told* next = director.toldAfter(frame.movieMs);
     return frame.movieMs < told->readUntil() ||
            (next && next->story && next->story->action == frame.story->action &&
-            next->movie < told->readUntil() + nearMs);
+            next->leadsFrom < told->readUntil() + nearMs);
 }
 
 // Nobody could read "Not over yet" then, so the last step stays.

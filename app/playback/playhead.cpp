@@ -48,7 +48,8 @@ Activity Playhead::activity() const {
     if (inLesson()) return Activity::Lesson;
     const bool beatIsNear = film().beatAt(movie_ - diagram::longestHopMs) !=
                             film().beatAt(movie_ + diagram::longestHopMs);
-    return beatIsNear ? Activity::Events : Activity::Routine;
+    return beatIsNear || lookahead_.director().leadingAt(movie_) ? Activity::Events
+                                                                 : Activity::Routine;
 }
 
 bool Playhead::moveOn(double wallMs) {
@@ -255,6 +256,7 @@ bool Playhead::timePasses() const {
     if (!playing_) return false;
     const bool story = pacing_ == diagram::Pacing::Story;
     const diagram::Director::Told* said = told();
+    if (lookahead_.director().leadingAt(movie_)) return false;
     // A film that is made anew does not wait for the end of a sentence.
     if (story && said && said->story && movie_ < said->readUntil()) return false;
     return film().simulatedAt(movie_ + soonMs * (story ? rate_ : 1)) - history_.now() >= oneWrite;

@@ -22,12 +22,14 @@ const cluster::Beat* decisionBehind(const cluster::Beat& told, const history::Hi
     return found == beats.crend() ? nullptr : &*found;
 }
 
-std::shared_ptr<const cluster::SchedulerChoice> askScheduler(const cluster::Beat& told,
-                                                             const history::History& history,
-                                                             const cluster::Picture& picture) {
+std::shared_ptr<const cluster::SchedulerChoice>
+askScheduler(const cluster::Beat& told, const history::History& history,
+             const cluster::Picture& picture, const std::optional<cluster::Beat>& decision) {
     const story::Named name = story::namedIn(told.object);
     const cluster::PodPicture* pod = picture.pod(name.ns, name.name);
-    const cluster::Beat* decided = decisionBehind(told, history);
+    const cluster::Beat* decided = decision && told.kind == cluster::BeatKind::PodScheduled
+                                       ? &*decision
+                                       : decisionBehind(told, history);
     if (!pod || !decided || decided->at <= history.begin()) return nullptr;
 
     const auto verdict = cluster::explainDecision(
@@ -50,16 +52,17 @@ std::shared_ptr<const cluster::SchedulerChoice> askScheduler(const cluster::Beat
 
 } // namespace
 
-std::shared_ptr<const cluster::SchedulerChoice> ToldChoice::of(const cluster::Beat& told,
-                                                               const history::History& history,
-                                                               const cluster::Picture& picture) {
+std::shared_ptr<const cluster::SchedulerChoice>
+ToldChoice::of(const cluster::Beat& told, const history::History& history,
+               const cluster::Picture& picture, const std::optional<cluster::Beat>& decision) {
     using enum cluster::BeatKind;
     constexpr std::size_t mostMachines = 100;
     constexpr std::array kinds{NodesFiltered, NodesScored, PodDecided, PodScheduled,
                                PodUnschedulable};
     if (!base::isAmong(told.kind, kinds) || picture.machines.size() > mostMachines) return nullptr;
 
-    if (std::exchange(told_, told.seq) != told.seq) choice_ = askScheduler(told, history, picture);
+    if (std::exchange(told_, told.seq) != told.seq)
+        choice_ = askScheduler(told, history, picture, decision);
     return choice_;
 }
 

@@ -14,7 +14,8 @@ public:
     // Returns null if `told` is not about scheduling. The last result is cached, because computing
     // it replays a part of the run.
     std::shared_ptr<const cluster::SchedulerChoice>
-    of(const cluster::Beat& told, const history::History& history, const cluster::Picture& picture);
+    of(const cluster::Beat& told, const history::History& history, const cluster::Picture& picture,
+       const std::optional<cluster::Beat>& decision = {});
     void forget() { told_ = 0; }
 
 private:

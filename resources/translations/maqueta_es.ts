@@ -2463,6 +2463,14 @@
         <source>rev %1, the newest revision</source>
         <translation>rev %1, la revisión más reciente</translation>
     </message>
+    <message>
+        <source>vote for me?</source>
+        <translation>¿me votas?</translation>
+    </message>
+    <message>
+        <source>vote</source>
+        <translation>voto</translation>
+    </message>
 </context>
 <context>
     <name>ChangeText</name>

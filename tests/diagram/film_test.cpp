@@ -20,6 +20,33 @@ class FilmTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void aLeadInHoldsThePictureFromBeforeTheWriteAndTakesNoMoreTime() {
+        const auto at = [](int ms) { return sim::Time{} + sim::milliseconds(ms); };
+        const auto filmWith = [&](double leadMs, double* caption) {
+            diagram::MovieMap film;
+            film.add({.seq = 1, .at = at(100), .captionCharacters = 80});
+            film.add({.seq = 2, .at = at(990), .afterReading = true, .brisk = true});
+            *caption = film.add({.seq = 3,
+                                 .at = at(1000),
+                                 .captionCharacters = 80,
+                                 .leadMs = leadMs,
+                                 .leadsAt = at(950)});
+            film.add({.seq = 4, .at = at(1100), .captionCharacters = 80});
+            return film;
+        };
+        double begins = 0, withoutLead = 0;
+        const diagram::MovieMap film = filmWith(2000, &begins), plain = filmWith(0, &withoutLead);
+
+        QCOMPARE(film.movieOf(3), std::optional(begins + 2000));
+        for (const double ms : {0, 1000, 1999}) {
+            QVERIFY(film.simulatedAt(begins + ms) == at(950));
+            QCOMPARE(film.beatAt(begins + ms), 1U);
+        }
+        QCOMPARE(film.movieOf(2), film.movieOf(3));
+        QVERIFY(film.simulatedAt(begins + 2000) == at(1000));
+        QVERIFY(film.end() <= plain.end() + 1);
+    }
+
     // Every frame looks up hundreds of beats. Each look-up steps over the bends.
     void quietHoursDoNotSlowTheFilmDown() {
         MovieMap film(sim::Time{});

@@ -40,8 +40,6 @@ private Q_SLOTS:
         QVERIFY(std::abs(diagram::hopEasing(0.15) - 0.0882353) < 1e-6);
         QVERIFY(std::abs(diagram::hopEasing(0.4) - diagram::hopEasing(0.3) - 0.1 / 0.85) < 1e-9);
         QCOMPARE(diagram::inOutCubic(0.25), 0.0625);
-        QVERIFY(diagram::outBack(0.8, 1.2) > 1.03); // overshoots
-        QVERIFY(std::abs(diagram::outBack(1, 1.2) - 1) < 1e-12);
     }
 
     void aHopLastsAtLeastAQuarterOfASecond() {
@@ -216,30 +214,6 @@ private Q_SLOTS:
         QCOMPARE(pose.tokens[0].count, 6);
     }
 
-    void aPodFliesFromTheTrayAlongTheRoadToItsSlot() {
-        Set set;
-        cluster::PodPicture pod;
-        pod.ns = "default";
-        pod.name = pod.workload = "web-1";
-        pod.machine = 2;
-        pod.look = cluster::PodLook::Starting;
-        set.picture.pods.push_back(pod);
-        set.layout = diagram::layoutOf(set.picture);
-        set.happens(BeatKind::PodScheduled, 1.0, {}, "Pod default/web-1");
-        const diagram::PodSlot slot = set.layout.worker(2)->pods.front();
-        const Pose first = set.at_(1.0);
-        QCOMPARE(first.pods.size(), std::size_t(1));
-        QVERIFY(first.pods[0].at.y < set.layout.highway.y);
-        QCOMPARE(first.pods[0].radius, 12.0);
-        const Pose middle = set.at_(1.35);
-        QCOMPARE(middle.pods.size(), std::size_t(1));
-        QCOMPARE(middle.pods[0].radius, 12 + (slot.radius - 12) * 0.5);
-        const Pose late = set.at_(1.699);
-        QVERIFY(diagram::distance(late.pods[0].at, slot.at) < 1);
-        QVERIFY(set.at_(1.701).pods.empty());
-        QVERIFY(set.at_(1.35, true).pods.empty()); // reduced motion: it is simply there
-    }
-
     void aPreVoteIsDashed() {
         Set set;
         for (const bool preVote : {true, false}) {
@@ -273,11 +247,10 @@ private Q_SLOTS:
     }
 
     // Whoever pauses at the very moment sees what came, not what is on its way in.
-    void whereTimeStandsStillNothingFadesIn() {
+    void whereTimeStandsStillNothingFlashes() {
         Set set;
-        set.happens(BeatKind::MachineAdded, 1.0, {{cluster::field::machine, "worker-1"}});
         set.happens(BeatKind::PowerLost, 1.0, {{cluster::field::machine, "worker-1"}});
-        QVERIFY(set.at_(1.05).machines.size() >= 2);
+        QCOMPARE(set.at_(1.05).machines.size(), 1U);
         set.settled = true;
         QVERIFY(set.at_(1.05).machines.empty());
     }

@@ -12,27 +12,6 @@ using Set = PoseStage;
 class SignsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void theCrownChangesHeadsWithALittleOvershoot() {
-        Set set;
-        set.happens(BeatKind::LeaderElected, 0.5, {{cluster::field::machine, "cp-2"}});
-        set.happens(BeatKind::LeaderElected, 2.0, {{cluster::field::machine, "cp-1"}});
-        const auto crown = [&](double t) {
-            for (const HeadGlyph& glyph : set.at_(t).glyphs)
-                if (glyph.kind == HeadGlyph::Kind::Crown) return glyph;
-            return HeadGlyph{};
-        };
-        const Point rest = crown(3.0).at;
-        const Point before = crown(2.0).at;
-        const diagram::Box etcd1 = set.layout.controlPlanes()[0].chips[1];
-        const diagram::Box etcd2 = set.layout.controlPlanes()[1].chips[1];
-        QVERIFY(etcd1.contains(rest));
-        QVERIFY(etcd2.contains(before));
-        const Point past = crown(2.4).at; // 80 %: beyond its head
-        QVERIFY(past.x < rest.x);
-        QVERIFY(near(past, diagram::between(before, rest, diagram::outBack(0.8, 1.2))));
-        QVERIFY(near(crown(2.5).at, rest));
-    }
-
     // Cut off on the small side the old leader believes in itself for a while.
     void theOldLeaderKeepsAGreyCrownBesideTheNewOne() {
         Set set;
@@ -111,11 +90,11 @@ private Q_SLOTS:
         QCOMPARE(pose.hourglasses[0].left, 0.5); // of seven seconds
         const diagram::Box chip =
             set.layout.controlPlanes()[1].chips[static_cast<std::size_t>(diagram::Chip::Etcd)];
-        for (const Point at : {pose.timers[0].at, pose.hourglasses[0].at})
-            QVERIFY2(at.x > chip.x + chip.w / 3 && at.x < chip.right() && at.y > chip.y &&
-                         at.y < chip.bottom(),
-                     words(at).c_str());
-        QVERIFY(diagram::distance(pose.hourglasses[0].at, pose.timers[0].at) > 16);
+        const Point at = pose.hourglasses[0].at;
+        QVERIFY2(at.x > chip.x + chip.w / 3 && at.x < chip.right() && at.y > chip.y &&
+                     at.y < chip.bottom(),
+                 words(at).c_str());
+        QVERIFY(pose.timers[0].chip == chip);
 
         member.paused = true; // it counts nothing while it stands still
         QVERIFY(set.at_(1).timers.empty());

@@ -62,6 +62,7 @@ void CanvasScene::setFrame(const Frame& frame) {
     diagram::StoryParts told = diagram::partsOf(ofPlane ? frame.story.get() : nullptr);
     if (ofPlane && !frame.teaches) told.earlier = diagram::latestWorkloadsOf(frame.stories);
     if (ofPlane && frame.compared) told = frame.comparedParts;
+    if (ofPlane) told.heldPod = frame.heldPod;
     told.reports = ofPlane && frame.step && frame.step->reports();
     const bool arranged =
         std::exchange(view_.told, told) != told || frame.layout != frame_.layout ||
@@ -70,6 +71,8 @@ void CanvasScene::setFrame(const Frame& frame) {
         frame.closed != frame_.closed ||
         (!board() && !layout_.fleet && frame.compared != frame_.compared) ||
         ((board() || !layout_.shapes.shapes.empty()) && frame.application != frame_.application);
+    // Tools draw over the picture by these.
+    if (frame.step != frame_.step || frame.asks != frame_.asks) update();
     frame_ = frame;
     if (empty()) return;
 
@@ -144,8 +147,9 @@ void CanvasScene::takePose() {
          .fades = frame_.reducedMotion,
          .settled = frame_.settled,
          .oneMover = !frame_.focus.isEmpty(),
-         .step = frame_.step.get()});
-    update();
+         .step = frame_.step.get(),
+         .lead = frame_.lead,
+         .pulses = look_.controls && !frame_.messages});
 }
 
 diagram::Room CanvasScene::room() const {
@@ -232,6 +236,7 @@ void CanvasScene::placePods() {
 }
 
 void CanvasScene::bringIntoLine() {
+    update();
     remakeItems();
     const auto gone = [&](const Part& part) {
         // A pod may have given way to a number, or to a tile.
@@ -481,12 +486,14 @@ std::optional<DrawnParts> CanvasScene::drawing(const QRectF& area, const Progres
 }
 
 void CanvasScene::drawForeground(QPainter* painter, const QRectF& rect) {
-    if (look_.stock) look_.stock->pixelRatio = painter->device()->devicePixelRatioF();
+
     paintInto(*painter, rect, false, {});
 }
 
 void CanvasScene::drawBackground(QPainter* painter, const QRectF& rect) {
-    background_.drawCached(*painter, rect, look_);
+    background_.drawCached(
+        *painter,
+        look_.stock && seen_.contains(rect.center()) ? seen_.adjusted(-4, -4, 4, 4) : rect, look_);
 }
 
 bool CanvasScene::shows(const Part& part) const {
@@ -511,12 +518,14 @@ bool CanvasScene::shows(const Part& part) const {
 }
 
 bool CanvasScene::paintInto(QPainter& painter, const QRectF& area, bool ground,
-                            const Progress& progress) const {
+                            const Progress& progress, const FilmTransition& film) const {
     const auto half = [&](double from) -> Progress {
         return [&progress, from](double done) { return !progress || progress(from + done / 2); };
     };
-    const std::optional<DrawnParts> parts = drawing(area, half(0));
+    std::optional<DrawnParts> parts = drawing(area, half(0));
     if (!parts) return false;
+    if (film.transition)
+        parts = film.transition->follow(*std::move(parts), film.ms, Transition::Mode::Moves);
 
     if (ground) SceneBackground::draw(painter, area, look_);
     for (std::size_t i = 0; i < parts->size(); ++i) {

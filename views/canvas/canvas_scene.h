@@ -15,6 +15,7 @@
 #include "views/canvas/scene_background.h"
 #include "views/canvas/scene_items.h"
 #include "views/canvas/spotlight.h"
+#include "views/canvas/transition.h"
 
 #include <QGraphicsScene>
 #include <QVector>
@@ -114,8 +115,8 @@ public:
     std::optional<DrawnParts> drawing(const QRectF& area, const Progress& progress = {}) const;
     // Paints that, and the ground if asked, with a painter that stands in units of the scene.
     // Returns false if `progress` has ended it.
-    bool paintInto(QPainter& painter, const QRectF& area, bool ground,
-                   const Progress& progress) const;
+    bool paintInto(QPainter& painter, const QRectF& area, bool ground, const Progress& progress,
+                   const FilmTransition& film = {}) const;
 
     Marks& editMarks() { return marks_; }
     const Marks& marks() const { return marks_; }

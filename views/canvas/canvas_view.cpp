@@ -11,6 +11,7 @@
 #include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/part_places.h"
+#include "views/canvas/shown_drawing.h"
 #include "views/canvas/tools/card_mover.h"
 #include "views/canvas/tools/cut_tool.h"
 #include "views/canvas/tools/power_tool.h"
@@ -41,6 +42,7 @@ CanvasView::CanvasView(QWidget* parent, bool editsObjects)
             [this](QPointF centre) { pan(viewport()->rect().center() - mapFromScene(centre)); });
     connect(this, &CanvasView::selectionChanged, scene_, &CanvasScene::followSelection);
     setScene(scene_);
+    shown_ = new ShownDrawing(*this, *scene_);
     selector_ = new SelectTool(*this);
     cards_ = new CardMover(*this, *selector_);
     new PowerTool(*this);
@@ -88,11 +90,12 @@ CanvasView::~CanvasView() {
 void CanvasView::setFrame(const Frame& frame) {
     // What was moved has arrived; until then the picture shows where it goes.
     if (!cards_->busy() && frame.layout != frame_.layout) preview_ = nullptr;
-    frame_ = frame;
-    showFrame();
+    shown_->follow(std::exchange(frame_, frame), frame);
+    showFrame(false);
 }
 
-void CanvasView::showFrame() {
+void CanvasView::showFrame(bool paintsAll) {
+    if (paintsAll) scene_->update();
     const auto reach = [this] {
         return std::pair(scene_->extent(), toQt(scene_->layout().bounds));
     };
@@ -169,6 +172,7 @@ void CanvasView::setPresenting(bool presenting, double slide) {
 void CanvasView::setSubject(cluster::Subject subject) {
     if (subject == subject_) return;
     subject_ = subject;
+    shown_->cut();
     cancelTools();
     const DragItem armed = drops_->armed();
     arm({});
@@ -248,7 +252,8 @@ QStringList CanvasView::labelKeys() const {
 }
 
 Part CanvasView::partAt(QPoint viewportPoint) const {
-    return scene_->partAt(mapToScene(viewportPoint));
+    const Part moving = shown_->movingPartAt(mapToScene(viewportPoint));
+    return moving ? moving : scene_->partAt(mapToScene(viewportPoint));
 }
 
 // --- zoom
@@ -571,7 +576,7 @@ void CanvasView::setDifferences(const QVector<Part>& parts) {
 
 void CanvasView::drawForeground(QPainter* painter, const QRectF& rect) {
     if (scene_->empty()) return;
-    QGraphicsView::drawForeground(painter, rect);
+    shown_->paint(*painter, rect);
     painter->save();
     {
         Drawing d(*painter, scene_->look());

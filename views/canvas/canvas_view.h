@@ -34,6 +34,7 @@ class Minimap;
 class RowOpener;
 class RemedyTool;
 class SelectTool;
+class ShownDrawing;
 class ZoomTool;
 struct EditAnswer;
 struct PaintedShape;
@@ -192,7 +193,7 @@ private:
     friend class CanvasTool;
     friend class ZoomTool;
 
-    void showFrame();
+    void showFrame(bool paintsAll = true);
     std::shared_ptr<const diagram::LayoutOptions> shownOptions();
     void followExtent();
     void seenChanged(); // another part of the picture is in view
@@ -218,6 +219,7 @@ private:
     bool outgrown_ = false; // The picture has changed its extent since it was fitted.
     QVector<Part> lit_;
     Minimap* minimap_ = nullptr;
+    ShownDrawing* shown_ = nullptr;
     QVector<CanvasTool*> tools_; // They are in the order in which they are asked.
     BoardEdits* edits_ = nullptr;
     SelectTool* selector_ = nullptr;

@@ -54,7 +54,11 @@ struct Frame {
     // The story of the last action, and its step while the caption tells that. Each may be null.
     std::shared_ptr<const story::Story> story;
     std::shared_ptr<const story::Step> step;
-    story::Stories stories; // One for each recent action.
+    // The part of the step's lead-in that has passed. Until it is 1, the picture is from before the
+    // step.
+    std::optional<double> lead = {};
+    story::Named heldPod = {}; // As in diagram::Tray.
+    story::Stories stories;    // One for each recent action.
     // Workloads' cards show these. Of several for one workload, the last counts.
     std::vector<std::pair<story::WorkloadId, story::Outcome>> verdicts;
     // The Scheduler's decision that the caption tells, or null.
@@ -81,8 +85,10 @@ struct Frame {
     const std::shared_ptr<const application::Graph>& figureApplication() const {
         return wholeApplication ? wholeApplication : application;
     }
+    bool leadsIn() const { return lead && *lead < 1; }
     diagram::StoreFocus storeFocus() const {
-        return {story, step, stories.empty() ? nullptr : stories.back(), asks, machines};
+        return {story, leadsIn() ? nullptr : step, stories.empty() ? nullptr : stories.back(), asks,
+                machines};
     }
     const diagram::LayoutOptions& options() const {
         static const diagram::LayoutOptions none;

@@ -59,7 +59,14 @@ void SceneItems::addLayer(const char* key, double level,
          .box = toQt(scene.layout().bounds),
          .level = level,
          .draw = std::move(draw),
-         .inFocus = std::move(inFocus)});
+         .inFocus = std::move(inFocus),
+         .change = Change::Fades});
+}
+
+void SceneItems::addMotion(const char* key, double level,
+                           std::function<void(Drawing&, const Item&)> draw) {
+    addLayer(key, level, std::move(draw));
+    all_.back().change = Change::Cuts;
 }
 
 double SceneItems::levelOn(std::uint32_t machine, double level) const {

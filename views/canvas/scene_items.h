@@ -44,6 +44,8 @@ public:
     // Adds an item that stands for no part, and may draw anywhere.
     void addLayer(const char* key, double level, std::function<void(Drawing&, const Item&)> draw,
                   Item::Question inFocus = {});
+    // The same for one that moves by itself.
+    void addMotion(const char* key, double level, std::function<void(Drawing&, const Item&)> draw);
     // All of a card lies above the cards before it, and those that were moved above the others.
     double levelOn(std::uint32_t machine, double level) const;
     std::span<const diagram::WorkerCard> keep(std::vector<diagram::WorkerCard> cards) {

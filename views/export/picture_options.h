@@ -3,6 +3,7 @@
 
 #include "diagram/layout/layout.h"
 #include "views/canvas/canvas_choices.h"
+#include "views/canvas/transition.h"
 #include "views/export/figure/figure_options.h"
 #include "views/style/theme.h"
 
@@ -38,6 +39,7 @@ struct PictureOptions {
     bool caption = true;    // the strip below, when the frame has a caption
     bool film = false;      // It is a frame of an animation, and has a clock.
     bool presented = false; // The slide that presenting shows, in place of `size`.
+    FilmTransition transition = {};
     CanvasChoices choices = {};
     Embedding embedding = Embedding::UnlessOwnText;
     // With these it is a figure for a document. Its page then decides the size and what is drawn.

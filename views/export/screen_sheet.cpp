@@ -94,7 +94,8 @@ public:
     bool draw(QPainter& painter, const Progress& progress) override {
         painter.save();
         painter.setWorldTransform(placedScene().toSheet, true);
-        const bool all = scene_.paintInto(painter, source_, !options_.transparent, progress);
+        const bool all = scene_.paintInto(painter, source_, !options_.transparent, progress,
+                                          options_.transition);
         painter.restore();
         if (!all) return false;
         const Look look{.theme = options_.theme};

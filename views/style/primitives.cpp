@@ -85,8 +85,7 @@ public:
         , base_(painter.worldTransform())
         , opacity_(painter.opacity())
         , hasPixels_(painter.paintEngine()->type() == QPaintEngine::Raster &&
-                     base_.type() <= QTransform::TxScale)
-        , keeps_(hasPixels_ && look.stock && !look.words) {}
+                     base_.type() <= QTransform::TxScale) {}
     ~PrimitivePainter() {
         transform(base_);
         painter_.setOpacity(opacity_);
@@ -100,6 +99,12 @@ public:
         // Words are sharpest, and drawn fastest, where nothing scales them.
         if (hasPixels_ && std::abs(world_.m11() - 1) < 1e-6)
             world_ = QTransform::fromTranslate(world_.dx(), world_.dy());
+
+        if (hasPixels_ && primitive.motion == Primitive::Motion::Glides)
+            world_ *= QTransform::fromTranslate(std::round(world_.dx()) - world_.dx(),
+                                                std::round(world_.dy()) - world_.dy());
+        keeps_ = hasPixels_ && look_.stock && !look_.words &&
+                 primitive.motion != Primitive::Motion::Changes;
 
         painter_.setOpacity(opacity_ * primitive.opacity);
         std::visit([&](const auto& what) { paint(what, primitive); }, primitive.what);
@@ -271,11 +276,30 @@ private:
     const Look& look_;
     const QTransform base_;
     const double opacity_;
-    const bool hasPixels_, keeps_;
-    QTransform world_; // Of the primitive that is being painted.
+    const bool hasPixels_;
+    // Both are of the primitive that is being painted.
+    bool keeps_ = false;
+    QTransform world_;
 };
 
 } // namespace
+
+QRectF Primitive::bounds() const {
+    QRectF own;
+    if (const auto* text = std::get_if<Text>(&what)) {
+        const double px = text->letters.font.pixelSize();
+        own = {-0.2 * px, -1.1 * px, text->letters.width + 0.4 * px, 1.5 * px};
+    } else if (const auto* box = std::get_if<Box>(&what)) {
+        own = box->box + QMarginsF(1, 1, 1, 1) * box->width;
+    } else if (const auto* path = std::get_if<Path>(&what)) {
+        own = path->path.controlPointRect() + QMarginsF(1, 1, 1, 1) * path->width;
+    } else if (const auto* image = std::get_if<Image>(&what)) {
+        own.setSize(image->size);
+    } else if (const auto* symbol = std::get_if<std::shared_ptr<const Symbol>>(&what)) {
+        own = (*symbol)->extent;
+    }
+    return {at + own.topLeft() * scale, own.size() * scale};
+}
 
 void paint(QPainter& painter, std::span<const Primitive> primitives, const Look& look) {
     PrimitivePainter each(painter, look);

@@ -80,7 +80,11 @@ struct Primitive {
     QPointF at;
     double scale = 1;
     double opacity = 1;
+    // In a transition. What glides stands on whole pixels, so that the stock has it. What changes
+    // its size or its colour is not worth keeping.
+    enum class Motion : quint8 { Rests, Glides, Changes } motion = Motion::Rests;
 
+    QRectF bounds() const; // Of all that it paints.
     bool operator==(const Primitive&) const = default;
 };
 using Primitives = std::vector<Primitive>;

@@ -168,14 +168,15 @@ private:
         if (row.w < 9 * words * std::min(usualRecordCards, double(cards.size())))
             frame_.giveUp(Fitting::CutsNames);
         // The tray also gets the room that the records leave.
-        const auto& waiting =
-            frame_.counted.once<WaitingPods>([&] { return waitingPodsOf(frame_.picture); });
+        const auto& waiting = frame_.counted.once<WaitingPods>(
+            [&] { return waitingPodsOf(frame_.picture, frame_.options.told.heldPod); });
         const double taken = band.cards.empty() ? row.x : band.cards.back().box.right() + cardGap;
         const double more =
             std::clamp(row.right() - taken, 0.0, (waiting.stuck.empty() ? 1 : 2) * right);
         out_.tray.box = {row.right() - more, row.y, right - inset + more, row.h};
         if (frame_.options.told.reports)
             openReportedState(right + std::min(more, right), taken, waiting.all > 0);
+        out_.tray.held = frame_.options.told.heldPod;
         out_.rail = {row.right(), topRow, right, head};
         if (frame_.options.onPaper && !folded()) addUpperRecords(cards, row, head);
 
@@ -228,13 +229,15 @@ private:
         const double words = frame_.words, wide = side_ - cardGap, line = 1.2 * words + 10;
         out_.shelf =
             out_.camera = {FrameBuilder::left, topRow, wide + cardGap / 2, out_.rail.h - 2};
+        out_.photoPlace = {FrameBuilder::left, top, wide,
+                           std::clamp(bottom - top, 3 * line, 8 * line)};
         if (all.empty()) return;
 
         const auto told =
             std::ranges::find(all, frame_.options.told.snapshot, &cluster::SnapshotPicture::number);
         out_.snapshot =
             told == all.end() ? all.size() - 1 : static_cast<std::size_t>(told - all.begin());
-        out_.photo = {FrameBuilder::left, top, wide, std::clamp(bottom - top, 3 * line, 8 * line)};
+        out_.photo = out_.photoPlace;
         if (frame_.options.room.buttons)
             out_.restore = {out_.photo.x + 5, out_.photo.bottom() - line - 1, wide - 10, line - 3};
         if (all.size() > 1) out_.shelf = {out_.photo.x, out_.photo.bottom(), wide, line - 4};

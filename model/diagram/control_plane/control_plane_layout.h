@@ -50,6 +50,7 @@ struct ControlPlaneLayout {
     Box shelf;  // The count of further snapshots, below `photo`. Equals `camera` if there are none.
     Box camera; // The button that takes a snapshot.
     Box photo;  // The story's snapshot, or else the newest. Empty if none is shown.
+    Box photoPlace;           // Where `photo` is, or where the first one will be.
     Box restore;              // The button on `photo`.
     std::size_t snapshot = 0; // The snapshot in `photo`; index into Picture::snapshots.
     std::vector<ControlPlaneCard> cards;

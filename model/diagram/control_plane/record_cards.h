@@ -20,6 +20,7 @@ struct StoryParts {
     // Those of earlier stories, the latest first. They stay in sight, so that acting on one that is
     // shown replaces no other.
     std::vector<story::WorkloadId> earlier = {};
+    story::Named heldPod = {}; // As in Tray.
     std::uint32_t snapshot = 0;
     bool reports = false; // The current step writes a Node's status or a Lease.
 

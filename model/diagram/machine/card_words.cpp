@@ -26,7 +26,7 @@ void fillAlike(const cluster::Picture& picture, std::span<WorkerCard* const> car
 void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout,
                    const RunOrder& order) {
     if (layout.grid() || layout.as<StoreLayout>()) return;
-    if (Tray* tray = layout.tray()) fillTray(waitingPodsOf(picture), words, *tray);
+    if (Tray* tray = layout.tray()) fillTray(waitingPodsOf(picture, tray->held), words, *tray);
     if (layout.fleet || layout.as<TrafficLayout>()) return;
 
     std::vector<WorkerCard*> apart, inside;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "diagram/layout/geometry.h"
+#include "story/story.h"
 
 #include <cstdint>
 #include <string>
@@ -50,6 +51,8 @@ struct Tray {
     Box title = {}; // Empty when the pods need the room.
     std::vector<PodSlot> waiting = {};
     std::vector<TroubleNote> notes = {};
+    // It has a node, and stays here until a story tells that its kubelet hears of it.
+    story::Named held = {};
     std::size_t unseen = 0; // Pods that found no room.
 
     // Returns the position of the nth pod, or the next free position if there are fewer.

@@ -148,7 +148,7 @@ private:
 
 } // namespace
 
-WaitingPods waitingPodsOf(const Picture& picture) {
+WaitingPods waitingPodsOf(const Picture& picture, const story::Named& held) {
     std::vector<std::uint32_t> pods;
     const auto table = cluster::podTableOf(picture);
     for (const std::uint32_t i : table->unwell())
@@ -158,6 +158,12 @@ WaitingPods waitingPodsOf(const Picture& picture) {
     });
 
     WaitingPods out{{}, {}, pods.size()};
+    if (const std::int32_t index = held.empty() ? -1 : picture.podIndex(held.ns, held.name);
+        index >= 0 && picture.podAt(index)->machine >= 0) {
+        out.passing.push_back(std::uint32_t(index));
+        ++out.all;
+    }
+
     for (const std::uint32_t index : pods) {
         const PodPicture& pod = picture.pods[index];
         cluster::Trouble trouble = picture.troubleOf(pod);
@@ -198,7 +204,7 @@ Point Tray::placeOf(std::size_t nth) const {
 
 void fillTray(const WaitingPods& waiting, double words, Tray& tray) {
     const Box box = tray.box;
-    tray = {.box = box, .unseen = waiting.all};
+    tray = {.box = box, .held = tray.held, .unseen = waiting.all};
     if (!box.empty()) TrayFiller(tray, words).fill(waiting);
 }
 

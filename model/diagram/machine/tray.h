@@ -21,7 +21,7 @@ struct WaitingPods {
     std::size_t all = 0;
 };
 
-WaitingPods waitingPodsOf(const cluster::Picture& picture);
+WaitingPods waitingPodsOf(const cluster::Picture& picture, const story::Named& held = {});
 
 // Places the pods and their notes in the tray's box. `words` is the small font size.
 void fillTray(const WaitingPods& waiting, double words, Tray& tray);

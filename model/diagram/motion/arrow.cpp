@@ -26,17 +26,23 @@ public:
         });
         Road road;
         std::vector<Point> stops;
+        std::vector<double> rests;
         for (std::size_t i = 1; i < way.size(); ++i) {
             const Road leg = between(way[i - 1], way[i]);
             const bool lacksRecord = way[i].kind == DiagramPart::Kind::Record && leg.points.empty();
             if (lacksRecord) break; // The arrow ends at etcd.
             if (leg.points.empty()) return;
             road.to(leg);
-            if (i + 1 < way.size() && way[i].process != ProcessKind::LoadBalancer)
-                stops.push_back(leg.points.back());
+            if (i + 1 == way.size() || way[i].process == ProcessKind::LoadBalancer) continue;
+
+            stops.push_back(leg.points.back());
+            rests.push_back(road.length());
         }
         if (road.points.size() < 2) return;
-        if (out_.roads.empty()) placeLabel(road, way);
+        if (out_.roads.empty()) {
+            placeLabel(road, way);
+            for (const double length : rests) out_.rests.push_back(length / road.length());
+        }
         out_.roads.push_back(std::move(road));
         out_.stops.insert(out_.stops.end(), stops.begin(), stops.end());
     }
@@ -198,6 +204,17 @@ std::vector<DiagramPart> confirmersOf(const story::Step& step, const cluster::Pi
             each.lastIndex >= leader->commitIndex)
             members.push_back(placeOfProcess(each, picture));
     return members;
+}
+
+Road roadBetween(const ProcessPicture& from, const ProcessPicture& to,
+                 const cluster::Picture& picture, const Layout& layout) {
+    const auto* plane = layout.as<ControlPlaneLayout>();
+    if (!plane) return {};
+
+    ArrowMaker maker(picture, layout, *plane, false);
+    maker.add({placeOfProcess(from, picture), placeOfProcess(to, picture)});
+    const Arrow arrow = maker.take();
+    return arrow.roads.empty() ? Road() : arrow.roads.front();
 }
 
 const ProcessPicture* processAt(const DiagramPart& place, const cluster::Picture& picture) {

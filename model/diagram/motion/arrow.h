@@ -11,6 +11,7 @@ inline constexpr double arrowMs = 600; // The time in which an arrow grows to it
 struct Arrow {
     std::vector<Road> roads;          // None when the layout does not show the step's places.
     std::vector<Point> stops;         // The API servers and members of etcd that it passes.
+    std::vector<double> rests;        // The parts of the first road at which its stops are.
     std::vector<Point> confirmations; // The positions of the members that have stored the write.
     // The horizontal segment that carries the label. If it is too short, the label goes to its
     // left.
@@ -26,6 +27,9 @@ std::vector<story::DiagramPart> confirmersOf(const story::Step& step,
                                              const cluster::Picture& picture);
 
 Arrow arrowOf(const story::Step& step, const cluster::Picture& picture, const Layout& layout);
+// The way of an arrow between two members of etcd. It is empty outside the Control plane view.
+Road roadBetween(const cluster::ProcessPicture& from, const cluster::ProcessPicture& to,
+                 const cluster::Picture& picture, const Layout& layout);
 // Returns the first process that matches `place`, or null.
 const cluster::ProcessPicture* processAt(const story::DiagramPart& place,
                                          const cluster::Picture& picture);

@@ -1,4 +1,5 @@
 #include "diagram/motion/director.h"
+#include "diagram/motion/cargo.h"
 
 #include <algorithm>
 #include <limits>
@@ -9,6 +10,7 @@ namespace {
 constexpr std::size_t mostTransits = 4096;
 constexpr std::size_t mostTold = 2000;
 constexpr std::size_t mostHops = 6;
+constexpr std::size_t mostDecisions = 64;
 constexpr std::size_t mostTellers = 20'000;
 
 // Frames still read the old value. Returns the copy, which nobody else has yet.
@@ -44,11 +46,11 @@ void Director::watch(const cluster::Transit& transit, double shown) {
                       .captionCharacters = cue->characters,
                       .holds = true};
         film.wait = waits_.inForce(film_.simulatedAt(std::max(shown, film_.fixedEnd())));
-        film_.add(film, shown);
+        const double appears = film_.add(film, shown);
         cluster::Beat beat;
         beat.seq = transit.seq;
         beat.at = transit.sent;
-        tell(beat, cue);
+        tell(beat, cue, appears);
     }
     transits_.push_back(transit);
     if (transits_.size() > mostTransits) transits_.pop_front();
@@ -76,6 +78,8 @@ void Director::watch(const cluster::Beat& beat, double shown) {
     // A wait belongs to the gap before the beat, even when the beat ends it.
     film.wait = waits_.inForce(film_.simulatedAt(std::max(shown, film_.fixedEnd())));
     waits_.see(beat);
+    if (beat.kind == cluster::BeatKind::PodDecided) decisions_.push_front(beat);
+    if (decisions_.size() > mostDecisions) decisions_.pop_back();
     if (cast_->brings(beat)) replaceByCopy(cast_).see(beat);
     if (cells_->changesWith(beat)) replaceByCopy(cells_).see(beat, *cast_);
     const std::shared_ptr<const story::Story> before = teller_.story();
@@ -97,9 +101,12 @@ void Director::watch(const cluster::Beat& beat, double shown) {
         film.interrupts = step && before && before->action->seq > teller_.story()->action->seq &&
                           !told_.empty() && beat.at - told_.back().beat.at > sim::seconds(1);
         film.brisk = !step;
+        if (step) film.leadMs = leadInMs(*teller_.story()->steps.back());
+        film.leadsAt = momentBefore(beat);
     }
-    film_.add(film, shown);
-    if (step || cue) tell(beat, cue);
+    if (beat.kind == cluster::BeatKind::Acted) lastAction_ = beat.at;
+    const double leadsFrom = film_.add(film, shown);
+    if (step || cue) tell(beat, cue, leadsFrom);
     if (!scripted) return;
 
     const auto ofStory =
@@ -130,11 +137,25 @@ void Director::endScript(cluster::RecordSeq at) {
     teller_.endStories();
 }
 
-void Director::tell(const cluster::Beat& beat, const Cue* cue) {
+// etcd has a write some milliseconds before the beat that tells of it. What was told or done
+// earlier must stay in the picture.
+sim::Time Director::momentBefore(const cluster::Beat& beat) const {
+    constexpr sim::Duration oneWrite = sim::milliseconds(50);
+    const sim::Time earliest =
+        std::max({film_.begin(), lastAction_, told_.empty() ? sim::Time{} : told_.back().beat.at});
+    return beat.at - earliest > oneWrite ? beat.at - oneWrite : earliest;
+}
+
+void Director::tell(const cluster::Beat& beat, const Cue* cue, double leadsFrom) {
     told_.push_back({.movie = film_.movieOf(beat.seq).value_or(film_.end()),
                      .beat = beat,
                      .cue = cue ? static_cast<int>(cue - script_.data()) : -1,
-                     .story = cue ? nullptr : teller_.story()});
+                     .story = cue ? nullptr : teller_.story(),
+                     .leadsFrom = leadsFrom});
+    if (const cluster::Beat* decided =
+            base::findBy(decisions_, &cluster::Beat::object, beat.object);
+        decided && !cue)
+        told_.back().decision = *decided;
     if (cue && cue->event != 0 && cue->event == event_.beat.seq && cue->event != beat.seq) {
         told_.back().beat = event_.beat;
         told_.back().step = event_.step;
@@ -163,6 +184,7 @@ void Director::cutAfter(double movie) {
     while (!tellers_.empty() && !isBeforeCut(tellers_.back())) tellers_.pop_back();
     teller_ = tellers_.empty() ? firstTeller_ : *tellers_.back().teller;
     lastBeat_ = last;
+    lastAction_ = std::min(lastAction_, cut);
 }
 
 void Director::keepLastCaption() {
@@ -183,7 +205,8 @@ void Director::beginAt(sim::Time at, cluster::RecordSeq last) {
 }
 
 double Director::Told::readUntil() const {
-    return movie + MovieMap::readingMs(story::readingLength(*story->steps.back()));
+    return std::max(leadsFrom + MovieMap::readingMs(story::readingLength(*story->steps.back())),
+                    movie + MovieMap::leastRestMs);
 }
 
 const Director::Told* Director::toldAt(double movie) const {
@@ -194,6 +217,11 @@ const Director::Told* Director::toldAt(double movie) const {
 const Director::Told* Director::toldAfter(double movie) const {
     const auto after = std::ranges::upper_bound(told_, movie, {}, &Told::movie);
     return after == told_.end() ? nullptr : &*after;
+}
+
+const Director::Told* Director::leadingAt(double movie) const {
+    const Told* next = toldAfter(movie);
+    return next && next->leadsFrom <= movie ? next : nullptr;
 }
 
 const story::Teller* Director::tellerAt(double movie) const {

@@ -68,11 +68,17 @@ public:
         std::shared_ptr<const story::Story> story = {};
         std::shared_ptr<const story::Step> step = {}; // With a cue: what a story would tell then.
 
+        double leadsFrom = 0; // When its caption appears. It is `movie` if there is no lead-in.
+        // The Scheduler's decision about its pod. During a lead-in the history does not have it
+        // yet.
+        std::optional<cluster::Beat> decision = {};
+
         double readUntil() const; // Returns when a step has been read, in movie time.
     };
     // The last that was told by then, and the one after it. Each may be null.
     const Told* toldAt(double movie) const;
     const Told* toldAfter(double movie) const;
+    const Told* leadingAt(double movie) const; // The step whose lead-in runs, or null.
     // As far as it has come by then. Null before the first action, and while a script speaks.
     std::shared_ptr<const story::Story> storyAt(double movie) const;
     story::Stories storiesAt(double movie) const;
@@ -91,17 +97,20 @@ private:
     std::vector<Hop> hopsTo(const cluster::Beat& beat) const;
     const story::Teller* tellerAt(double movie) const;
     const Cue* cueAt(cluster::RecordSeq seq) const;
-    void tell(const cluster::Beat& beat, const Cue* cue);
+    void tell(const cluster::Beat& beat, const Cue* cue, double leadsFrom);
+    sim::Time momentBefore(const cluster::Beat& beat) const;
 
     MovieMap film_;
     Waits waits_;
     std::shared_ptr<const Cast> cast_ = std::make_shared<Cast>();
     std::shared_ptr<const CellLog> cells_ = std::make_shared<CellLog>();
     std::deque<cluster::Transit> transits_; // the last ones
+    std::deque<cluster::Beat> decisions_;   // the last ones
     std::deque<Told> told_;
     story::Teller firstTeller_; // Before any beat.
     story::Teller teller_;
     cluster::RecordSeq lastBeat_ = 0;
+    sim::Time lastAction_;
     std::deque<KeptTeller> tellers_; // Sorted by `from`.
     std::vector<Cue> script_;
     Told event_;                        // The beat and the step of a cue that is still to come.

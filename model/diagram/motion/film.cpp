@@ -166,8 +166,43 @@ void MovieMap::bend(const std::vector<Leg>& legs, double gap) {
     }
 }
 
-void MovieMap::add(const FilmBeat& beat, double shown) {
+// The beats since `leadsAt` already show parts of the result. They move to the end of the lead-in,
+// as far as nobody has seen them.
+std::optional<double> MovieMap::addAfterLeadIn(const FilmBeat& beat, double shown) {
+    FilmBeat start = beat;
+    start.seq = 0;
+    start.leadMs = 0;
+    start.at = beat.leadsAt;
+
+    std::vector<Knot> moved;
+    if (start.at < knots_.back().at) {
+        const double cut = std::max(shown, movieAt(start.at + sim::nanoseconds(1)));
+        start.at = std::max(start.at, cut > shown ? start.at : simulatedAt(cut));
+        if (start.at >= beat.at) return std::nullopt;
+
+        for (; knots_.back().at > start.at; knots_.pop_back())
+            if (knots_.back().seq != 0) moved.push_back(knots_.back());
+        knots_.push_back({start.at, std::max(cut, knots_.back().movie), 0});
+        fixed_ = knots_.size();
+    }
+    if (start.at >= beat.at) return std::nullopt;
+
+    const double begins = add(start, shown), arrives = begins + beat.leadMs;
+    knots_.push_back({start.at, arrives, 0});
+    for (auto each = moved.rbegin(); each != moved.rend(); ++each)
+        knots_.push_back({each->at, arrives, each->seq});
+    knots_.push_back({beat.at, arrives, beat.seq});
+
+    captionUntil_ = std::max(captionUntil_, arrives + leastRestMs);
+    fixed_ = knots_.size();
+    return begins;
+}
+
+double MovieMap::add(const FilmBeat& beat, double shown) {
     dropProvisional(shown);
+    if (beat.leadMs > 0 && pacing_ == Pacing::Story)
+        if (const std::optional<double> begins = addAfterLeadIn(beat, shown)) return *begins;
+
     MAQUETA_CHECK(beat.at >= knots_.back().at);
     const sim::Duration dt = beat.at - knots_.back().at;
     const double from = knots_.back().movie;
@@ -188,6 +223,7 @@ void MovieMap::add(const FilmBeat& beat, double shown) {
         knots_.push_back({beat.at, appears + flashMs + 1, 0});
     if (beat.captionCharacters > 0) captionUntil_ = appears + readingMs(beat.captionCharacters);
     fixed_ = knots_.size();
+    return appears;
 }
 
 void MovieMap::quietUntil(sim::Time until, sim::Duration wait, double shown) {

@@ -37,6 +37,10 @@ struct FilmBeat {
     bool holds = false;         // Time stands still until its picture has come to rest.
     sim::Duration wait = {};    // the named wait in force before it; zero = none
     std::vector<Hop> hops = {}; // the drawn messages that led to it, in their order
+    // A lead-in shows the caption for so long over the picture of `leadsAt`, while the cause
+    // travels.
+    double leadMs = 0;
+    sim::Time leadsAt = {};
 };
 
 // StoryByClock is as slow as Story where there is something to read, but shortens nothing. Nobody
@@ -51,6 +55,7 @@ class MovieMap {
 public:
     static constexpr double waitMs = 2500;
     static constexpr double longestHoldMs = 600; // of one instant
+    static constexpr double leastRestMs = 700;   // of a caption, after its lead-in
     static constexpr double hopMs = 250;         // the shortest drawn message
 
     MovieMap() : MovieMap(sim::Time{}) {}
@@ -62,8 +67,8 @@ public:
     double simulatedPerSecond() const { return rate_; }
 
     // The next beat, not earlier than the one before. Nothing before the movie time `shown` is
-    // altered.
-    void add(const FilmBeat& beat, double shown = 0);
+    // altered. Returns when its caption appears.
+    double add(const FilmBeat& beat, double shown = 0);
     // Nothing happens up to that moment as far as is known: the map goes on at one second a second,
     // or at the pace of the named wait in force. The next beat replaces what was not yet shown.
     void quietUntil(sim::Time until, sim::Duration wait = {}, double shown = 0);
@@ -132,6 +137,7 @@ private:
         std::vector<Knot> late_;
     };
     void dropProvisional(double shown);
+    std::optional<double> addAfterLeadIn(const FilmBeat& beat, double shown);
     // Of the way to a beat: a share of its gap, or the film that a wait takes.
     struct Leg {
         sim::Time until;

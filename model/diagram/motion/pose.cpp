@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/motion/tokens.h"
 #include "diagram/visits/visit_rates.h"
+#include "picture/machine_state.h"
 #include "story/workload_pods.h"
 
 #include <algorithm>
@@ -20,11 +21,6 @@ using cluster::ProcessPicture;
 
 double inOutCubic(double t) {
     return t < 0.5 ? 4 * t * t * t : 1 - std::pow(-2 * t + 2, 3) / 2;
-}
-
-double outBack(double t, double overshoot) {
-    const double u = t - 1;
-    return 1 + (overshoot + 1) * u * u * u + overshoot * u * u;
 }
 
 double hopEasing(double t) {
@@ -59,13 +55,10 @@ public:
 
     Pose pose() {
         poseTokens(m_, router_, out_.tokens);
-        readBeats();
+        flashes();
         arrow();
-        crown();
-        key(HeadGlyph::Kind::SchedulerKey, ProcessKind::Scheduler, "kube-scheduler",
-            m_.picture.schedulerHolder);
-        key(HeadGlyph::Kind::ControllerManagerKey, ProcessKind::ControllerManager,
-            "kube-controller-manager", m_.picture.controllerManagerHolder);
+        pulses();
+        crownsAndKeys();
         rings();
         missedHeartbeats();
         members();
@@ -85,98 +78,66 @@ private:
     }
 
     std::int32_t machineIndex(std::string_view name) const { return m_.picture.machineIndex(name); }
-    std::int32_t podIndex(const Beat& b) const {
-        return podCalled(m_.picture, base::cut(b.object, ' ').second);
-    }
 
-    void readBeats() {
-        for (auto b = past_.rbegin(); b != past_.rend(); ++b) {
-            const double ms = age(*b);
-            if (ms > photoFlightMs + 600) continue;
-            switch (b->kind) {
-            case BeatKind::PowerLost:
-            case BeatKind::ProcessCrashed: flash(*b, ms); break;
-            case BeatKind::PodDecided:
-            case BeatKind::PodScheduled: fly(*b, ms); break;
-            case BeatKind::MachineAdded: appear(*b, ms); break;
-            case BeatKind::PodCreated:
-                if (const std::int32_t pod = podIndex(*b); pod >= 0 && ms < appearMs && !m_.settled)
-                    out_.podPoses.push_back(
-                        {static_cast<std::uint32_t>(pod), 1 - std::pow(1 - ms / appearMs, 3)});
-                break;
-            case BeatKind::RestoreStep:
-                if (b->get(field::stage) == "rebuild") photos(ms);
-                break;
-            default: break;
-            }
+    void flashes() {
+        if (m_.stillLife || m_.settled) return;
+
+        for (auto b = past_.rbegin(); b != past_.rend() && age(*b) < flashMs; ++b) {
+            const bool fails =
+                b->kind == BeatKind::PowerLost || b->kind == BeatKind::ProcessCrashed;
+            const std::int32_t machine = fails ? machineIndex(b->get(field::machine)) : -1;
+            const double s = std::sin(age(*b) / flashMs * 2 * std::numbers::pi);
+            if (machine >= 0) out_.machines.push_back({static_cast<std::uint32_t>(machine), s * s});
         }
     }
 
+    // A pause freezes a cargo. With reduced motion, the arrow waits whole for its result.
     void arrow() {
         if (!m_.step) return;
+
         out_.arrow = arrowOf(*m_.step, m_.picture, m_.layout);
-        if (!m_.settled && !m_.stillLife)
+        if (m_.lead && *m_.lead < 1 && !m_.stillLife)
+            out_.leadIn = leadInAt(*m_.lead, *m_.step, m_.picture, m_.layout, out_.arrow);
+        else if (!m_.lead && !m_.settled && !m_.stillLife)
             out_.arrow.drawn = inOutCubic(std::clamp(age(*m_.step->beat) / arrowMs, 0.0, 1.0));
     }
 
-    // etcd has the binding a moment before the API server tells of it. Until then the pod waits.
-    void fly(const Beat& b, double ms) {
-        const std::int32_t index = podIndex(b);
-        if (index < 0 || m_.stillLife || base::isAmong(index, bound_)) return;
-        bound_.push_back(index);
-        const auto pod = static_cast<std::uint32_t>(index);
-        const WorkerCard* card = m_.layout.workerOrNone(m_.picture.pods[pod].machine);
-        const PodSlot* slot = card ? base::findBy(card->pods, &PodSlot::pod, pod) : nullptr;
-        if (b.kind == BeatKind::PodDecided) ms = 0;
-        if (!slot || ms >= podFlightMs || m_.settled || m_.layout.as<StoreLayout>()) return;
-        const double part = inOutCubic(ms / podFlightMs);
-        if (const WorkloadsLayout* grid = m_.layout.grid()) {
-            const Point waited{grid->tray.box.centre().x, slot->at.y};
-            return out_.pods.push_back({pod, between(waited, slot->at, part), slot->radius});
+    // The leader's heartbeats are far too many to see, so one pulse stands for them. A kubelet's is
+    // the renewal of its Lease.
+    void pulses() {
+        constexpr double periodMs = 1500, travelMs = 900;
+        if (!m_.pulses || m_.stillLife || m_.settled || (m_.lead && *m_.lead < 1)) return;
+
+        const auto send = [&](const Road& road, double ms, double reach) {
+            if (road.points.size() > 1 && ms >= 0 && ms < travelMs)
+                out_.pulses.push_back(road.at(reach * hopEasing(ms / travelMs)));
+        };
+        const cluster::Picture& now = m_.picture;
+        const ProcessPicture* leader =
+            now.etcdLeader < 0 ? nullptr : &now.processes[std::size_t(now.etcdLeader)];
+        for (const ProcessPicture& member : now.processes) {
+            if (!leader || !leader->works() || member.kind != ProcessKind::Etcd ||
+                &member == leader || !member.running)
+                continue;
+
+            const bool isLinked = now.health.linked(now.machines[leader->machine].id,
+                                                    now.machines[member.machine].id);
+            send(roadBetween(*leader, member, now, m_.layout), std::fmod(m_.movie, periodMs),
+                 isLinked ? 1 : 0.3);
         }
 
-        // Where the board has no tray, a pod comes by the road.
-        const Tray* tray = m_.layout.tray();
-        const Point from = tray ? tray->placeOf(tray->waiting.size())
-                                : Point{card->entry.x, m_.layout.highway.centre().y};
-        out_.pods.push_back({pod, router_.toSlot(from, card->machine, slot->at).at(part),
-                             12 + (slot->radius - 12) * part});
+        if (m_.layout.fleet || !m_.layout.as<ControlPlaneLayout>()) return;
+        for (const WorkerCard& card : m_.layout.workers)
+            if (const cluster::MachinePicture& node = now.machines[card.machine];
+                !isOutOfReach(node) && node.lastRenewal > m_.film.begin())
+                send(wayOfHeartbeat(card), m_.movie - m_.film.movieAt(node.lastRenewal), 1);
     }
 
-    void flash(const Beat& b, double ms) {
-        const std::int32_t machine = machineIndex(b.get(field::machine));
-        if (machine < 0 || ms < 0 || ms >= flashMs || m_.stillLife || m_.settled) return;
-        const double s = std::sin(ms / flashMs * 2 * std::numbers::pi);
-        out_.machines.push_back({static_cast<std::uint32_t>(machine), s * s, 1});
-    }
-    void appear(const Beat& b, double ms) {
-        const std::int32_t machine = machineIndex(b.get(field::machine));
-        if (machine < 0 || ms < 0 || ms >= appearMs || m_.settled) return;
-        out_.machines.push_back(
-            {static_cast<std::uint32_t>(machine), 0, 1 - std::pow(1 - ms / appearMs, 3)});
-    }
-
-    // The photo divides and flows into every etcd chip.
-    void photos(double ms) {
-        const auto started = std::find_if(past_.rbegin(), past_.rend(), [](const Beat& b) {
-            return b.kind == BeatKind::RestoreStarted;
-        });
-        const auto* plane = m_.layout.as<ControlPlaneLayout>();
-        if (started == past_.rend() || !plane || plane->photo.empty() || m_.stillLife || m_.settled)
-            return;
-        const auto number = static_cast<std::uint32_t>(started->get(field::number).value_or(0));
-        const Point from = plane->photo.centre();
-        double delay = 0;
-        for (const ControlPlaneCard& card : plane->cards) {
-            const Box& chip = card.chips[static_cast<std::size_t>(Chip::Etcd)];
-            if (chip.empty() || !m_.picture.machines[card.machine].on) continue;
-            const double t = (ms - delay) / photoFlightMs;
-            delay += 60;
-            if (t < 0 || t >= 1) continue;
-            const double part = inOutCubic(t);
-            const Point to = chip.centre();
-            out_.photos.push_back({number, between(from, to, part), 1 - 0.5 * part});
-        }
+    Road wayOfHeartbeat(const WorkerCard& card) const {
+        Road road = card.ramp;
+        const Point balancer = m_.layout.as<ControlPlaneLayout>()->loadBalancer.centre();
+        if (!road.points.empty()) road.to({{{road.points.back().x, balancer.y}, balancer}});
+        return road;
     }
 
     // --- crown and keys
@@ -187,73 +148,30 @@ private:
         const double x = chip.right() - 16 - (p.kind == ProcessKind::Etcd ? innerRoadRoom - 6 : 0);
         return {x, card->slim || card->low ? chip.centre().y : chip.y + 0.7 * chip.h};
     }
-    const ProcessPicture* processOn(std::string_view machine, ProcessKind kind) const {
-        return m_.picture.processOn(m_.picture.machine(machine), kind);
-    }
 
-    // A glyph above `head`, or on its way there from the head before.
-    void place(HeadGlyph::Kind kind, const ProcessPicture* head, const ProcessPicture* before,
-               double ms) {
-        if (!head || router_.chipOf(*head).empty()) return;
-        HeadGlyph glyph{.kind = kind,
-                        .at = headOf(*head),
-                        .grey = !head->running || !head->believes,
-                        .opacity = 1};
-        if (ms >= 0 && ms < glyphFlightMs && !m_.settled) {
-            const double t = ms / glyphFlightMs;
-            if (before && before != head && !m_.stillLife)
-                glyph.at = between(headOf(*before), glyph.at, outBack(t, 1.2));
-            else
-                glyph.opacity = std::min(1.0, ms / (m_.fades ? fadeMs : appearMs));
+    // One that is mistaken has a crown of yesterday, or a key that opens nothing any more. A Lease
+    // outlives its holder, but a member that stops leads no more.
+    void crownsAndKeys() {
+        const cluster::Picture& now = m_.picture;
+        for (std::uint32_t i = 0; i < now.processes.size(); ++i) {
+            const ProcessPicture& p = now.processes[i];
+            const bool isScheduler = p.kind == ProcessKind::Scheduler,
+                       isMember = p.kind == ProcessKind::Etcd;
+            if (!isMember && !isScheduler && p.kind != ProcessKind::ControllerManager) continue;
+
+            const std::string& holder =
+                isScheduler ? now.schedulerHolder : now.controllerManagerHolder;
+            const bool holds = isMember
+                                   ? p.running && (std::int32_t(i) == now.etcdLeader || p.believes)
+                                   : now.machines[p.machine].spec.name == holder;
+            if ((!holds && !p.mistaken()) || router_.chipOf(p).empty()) continue;
+
+            using enum HeadGlyph::Kind;
+            out_.glyphs.push_back({isMember      ? Crown
+                                   : isScheduler ? SchedulerKey
+                                                 : ControllerManagerKey,
+                                   headOf(p), !p.running || !p.believes || p.mistaken(), i});
         }
-        out_.glyphs.push_back(glyph);
-    }
-
-    void crown() {
-        const Beat* elected = nullptr;
-        const Beat* before = nullptr;
-        bool dropped = false; // between the two elections
-        bool gone = false;    // after the last
-        for (auto b = past_.rbegin(); b != past_.rend() && !before; ++b) {
-            if (b->kind == BeatKind::LeaderElected) {
-                (elected ? before : elected) = &*b;
-            } else if (b->kind == BeatKind::LeaderStoodDown) {
-                (elected ? dropped : gone) = true;
-            }
-        }
-        const ProcessPicture* head =
-            m_.picture.etcdLeader >= 0
-                ? &m_.picture.processes[static_cast<std::size_t>(m_.picture.etcdLeader)]
-            : elected && !gone ? processOn(elected->get(field::machine), ProcessKind::Etcd)
-                               : nullptr;
-        const ProcessPicture* from = before && !dropped
-                                         ? processOn(before->get(field::machine), ProcessKind::Etcd)
-                                         : nullptr;
-        // A Lease outlives its holder, but a member that stops leads no more.
-        if (head && head->running)
-            place(HeadGlyph::Kind::Crown, head, from, elected ? age(*elected) : 1e12);
-        believers(HeadGlyph::Kind::Crown, ProcessKind::Etcd);
-    }
-
-    // One that still acts as the leader has a crown of yesterday, or a key that opens nothing any
-    // more.
-    void believers(HeadGlyph::Kind kind, ProcessKind process) {
-        for (const ProcessPicture& p : m_.picture.processes)
-            if (p.kind == process && p.mistaken() && !router_.chipOf(p).empty())
-                out_.glyphs.push_back({.kind = kind, .at = headOf(p), .grey = true, .opacity = 1});
-    }
-
-    void key(HeadGlyph::Kind kind, ProcessKind process, std::string_view lease,
-             const std::string& holder) {
-        const Beat* taken = nullptr;
-        const Beat* before = nullptr;
-        for (auto b = past_.rbegin(); b != past_.rend() && !before; ++b)
-            if (b->kind == BeatKind::LeaseTaken && b->get(field::lease) == lease)
-                (taken ? before : taken) = &*b;
-        place(kind, processOn(holder, process),
-              before ? processOn(before->get(field::machine), process) : nullptr,
-              taken ? age(*taken) : 1e12);
-        believers(kind, process);
     }
 
     // Timers that race while no leader is heard of, requests that wait for one, and clients that
@@ -272,8 +190,9 @@ private:
                     {i, footOf(p), leftOf(p.repeatWait - p.repeatLeft, p.repeatWait)});
             if (p.kind != ProcessKind::Etcd) continue;
             if (p.electionTimeout.ns > 0 && p.leaderSilence.ns * share >= p.electionTimeout.ns)
-                out_.timers.push_back({i, headOf(p), leftOf(p.leaderSilence, p.electionTimeout)});
-            if (p.oldestRequest >= noticed && !m_.step)
+                out_.timers.push_back(
+                    {i, router_.chipOf(p), leftOf(p.leaderSilence, p.electionTimeout)});
+            if (p.oldestRequest >= noticed && (!m_.step || m_.picture.etcdLeader < 0))
                 out_.hourglasses.push_back({i, footOf(p), leftOf(p.oldestRequest, requestTimeout)});
         }
     }
@@ -332,7 +251,7 @@ private:
     const PoseInput& m_;
     Router router_;
     std::span<const Beat> past_;
-    std::vector<std::int32_t> bound_; // Pods whose newest binding has been read.
+
     Pose out_;
 };
 
@@ -344,17 +263,8 @@ bool mayBeMissed(const cluster::Picture& picture, const cluster::ProcessPicture&
     return machine.ready && machine.lastRenewal != sim::Time{} && !picture.restoring;
 }
 
-const PodFlight* Pose::flightOf(std::uint32_t pod) const {
-    return base::findBy(pods, &PodFlight::pod, pod);
-}
-
 const MachinePose* Pose::ofMachine(std::uint32_t machine) const {
     return base::findBy(machines, &MachinePose::machine, machine);
-}
-
-double Pose::appearOf(std::uint32_t pod) const {
-    const auto found = std::ranges::find(podPoses, pod, &PodPose::pod);
-    return found == podPoses.end() ? 1 : std::clamp(found->appear, 0.0, 1.0);
 }
 
 Pose poseAt(const PoseInput& moment) {

@@ -8,6 +8,7 @@
 
 #include "diagram/layout/route.h"
 #include "diagram/motion/arrow.h"
+#include "diagram/motion/cargo.h"
 #include "diagram/motion/film.h"
 #include "diagram/motion/waits.h"
 
@@ -20,12 +21,9 @@ inline constexpr std::size_t mostMovers = 5;
 inline constexpr double shortestHopMs = 250;
 inline constexpr double longestHopMs = 1200;
 inline constexpr double burstMs = 300;
-inline constexpr double podFlightMs = 700;
-inline constexpr double glyphFlightMs = 500;
 inline constexpr double flashMs = 700; // two of 350
 inline constexpr double appearMs = 250;
 inline constexpr double fadeMs = 150; // instead of a move
-inline constexpr double photoFlightMs = 900;
 
 struct PoseInput {
     const cluster::Picture& picture;
@@ -40,6 +38,9 @@ struct PoseInput {
     bool settled = false;   // nothing is on its way in, nothing flashes: time stands still
     bool oneMover = false;  // a lesson tells a beat: all messages but one stay in the background
     const story::Step* step = nullptr; // The caption tells it.
+    // The part of its lead-in that has passed. It stays at 1 afterwards, and is empty without one.
+    std::optional<double> lead = {};
+    bool pulses = true;
 };
 
 struct Token {
@@ -54,30 +55,18 @@ struct Token {
     const char* label = ""; // of the one that matters
 };
 
-struct PodFlight {
-    std::uint32_t pod = 0; // index into Picture::pods
-    Point at;
-    double radius = 0;
-};
-
-// A crown or a key above its chip, on its way between two, or grey on a dark machine.
+// A crown or a key on its chip. It is grey on a dark machine.
 struct HeadGlyph {
     enum class Kind : std::uint8_t { Crown, SchedulerKey, ControllerManagerKey };
     Kind kind = Kind::Crown;
     Point at; // its centre
     bool grey = false;
-    double opacity = 1;
+    std::uint32_t process = 0; // index into Picture::processes
 };
 
 struct MachinePose {
     std::uint32_t machine = 0;
-    double flash = 0;  // strength of a failure's flash
-    double appear = 1; // 0 to 1
-};
-
-struct PodPose {
-    std::uint32_t pod = 0;
-    double appear = 1;
+    double flash = 0; // strength of a failure's flash
 };
 
 struct Ring {
@@ -88,10 +77,10 @@ struct Ring {
 };
 
 // A member of etcd that has not heard of a leader for a while: when its timer is empty, it asks for
-// votes. Where its crown would be.
+// votes. It drains around the chip.
 struct ElectionTimer {
     std::uint32_t process = 0; // index into Picture::processes
-    Point at;
+    Box chip;
     double left = 1;
 };
 
@@ -115,30 +104,21 @@ struct MissedHeartbeats {
     double opacity = 1;
 };
 
-struct PhotoFlight {
-    std::uint32_t snapshot = 0; // its number
-    Point at;
-    double scale = 1;
-};
-
 struct Pose {
     std::vector<Token> tokens; // quiet ones first
-    std::vector<PodFlight> pods;
     Arrow arrow;
+    LeadIn leadIn;
+    std::vector<Point> pulses; // Heartbeats on their way.
     std::vector<HeadGlyph> glyphs;
     std::vector<MachinePose> machines; // that differ from rest
-    std::vector<PodPose> podPoses;     // that differ from rest
     std::vector<Ring> rings;
     std::vector<ElectionTimer> timers;
     std::vector<Hourglass> hourglasses;
     std::optional<Ring> progress; // how long a rollout that does not get on is still waited for
-    std::vector<PhotoFlight> photos;
     std::vector<MissedHeartbeats> missed;
 
-    // These return null for a pod or a machine that is at rest.
-    const PodFlight* flightOf(std::uint32_t pod) const;
+    // It returns null for a machine that is at rest.
     const MachinePose* ofMachine(std::uint32_t machine) const;
-    double appearOf(std::uint32_t pod) const;
 };
 
 Pose poseAt(const PoseInput& moment);
@@ -153,7 +133,6 @@ Flight flightOf(const MovieMap& film, const cluster::Transit& transit);
 
 // Easing curves, 0 to 1.
 double inOutCubic(double t);
-double outBack(double t, double overshoot);
 // Linear, with the first and last 15 % eased.
 double hopEasing(double t);
 

@@ -32,7 +32,7 @@ class PodPainterTest : public QObject {
             const views::Look look{
                 .scale = zoom, .words = collecting ? &written : nullptr, .stock = &stock_};
             views::Drawing d(painter, look);
-            views::drawStillPod(d, pod, style);
+            views::drawPod(d, pod, style);
         }
         words_.clear();
         for (const views::Written& each : written) words_ << each.shown;

@@ -204,10 +204,18 @@ private:
 
     void addPodOfStep() {
         const story::Step* step = scene_.frame().step.get();
+        const diagram::Tray* tray = layout_.tray();
+        if (step && tray && !tray->held.empty() && !tray->waiting.empty() &&
+            !scene_.frame().leadsIn())
+            for (const diagram::PodSlot& slot : tray->waiting)
+                if (picture_.pods[slot.pod].name == tray->held.name)
+                    add("pod", {}, diagram::squareAround(slot.at, slot.radius)).hasRing = true;
+
         for (const diagram::WorkerCard& card : layout_.workers)
             for (const diagram::PodSlot& slot : card.pods)
                 if (const auto& pod = picture_.pods[slot.pod];
-                    step && step->pod == story::Named{pod.ns, pod.name})
+                    step && step->pod == story::Named{pod.ns, pod.name} &&
+                    !(layout_.tray() && layout_.tray()->held == step->pod))
                     add("pod", {}, diagram::squareAround(slot.at, slot.radius)).hasRing = true;
     }
 

@@ -107,7 +107,7 @@ void drawLivingPod(Drawing& d, const Item& item) {
         return paintPlainPod(d, middle, radius * 0.9,
                              {.hue = elementOf(item).hue, .hollow = elementOf(item).hollow});
     const cluster::PodPicture& pod = item.scene().picture().pods[*elementOf(item).pod];
-    drawStillPod(d, pod, styleOf(item.scene(), pod, middle, radius - 0.5));
+    drawPod(d, pod, styleOf(item.scene(), pod, middle, radius - 0.5));
     if (item.scene().lights(pod, false))
         d.strokeAt(middle, hexagon({}, radius + 0.6), d(Tone::Ink), 2);
 }

@@ -147,12 +147,6 @@ const cluster::ProcessPicture* processOfChip(const Item& item) {
     return item.index < all.size() ? &all[item.index] : nullptr;
 }
 
-bool timerRuns(const Item& item) {
-    const auto& timers = item.scene().pose().timers;
-    return std::ranges::any_of(timers,
-                               [&](const auto& timer) { return timer.process == item.index; });
-}
-
 bool requestWaits(const Item& item) {
     const auto& glasses = item.scene().pose().hourglasses;
     return std::ranges::any_of(glasses,
@@ -161,7 +155,7 @@ bool requestWaits(const Item& item) {
 
 double headRoom(const Item& item, bool keyed) {
     if (requestWaits(item)) return 52;
-    return keyed || timerRuns(item) ? 28 : 6;
+    return keyed ? 28 : 6;
 }
 
 // A process that has stopped keeps its key, in grey, until its Lease runs out.
@@ -228,6 +222,8 @@ void drawChip(Drawing& d, const Item& item) {
     const bool alone = std::ranges::count(item.scene().picture().processes, kind,
                                           &cluster::ProcessPicture::kind) == 1;
     QStringList says{trouble};
+    // The places of the votes have the second line.
+    if (const auto& ballot = item.scene().pose().leadIn.ballot; ballot && item.acts()) return;
     if (trouble.isEmpty())
         says =
             process && !alone ? QStringList{processRole(*process)} : QStringList{processJob(kind)};
@@ -277,6 +273,16 @@ void drawOnNetwork(Drawing& d, const Item& item) {
         drawPowerSwitch(d, {b.right() - 30, b.center().y()}, false);
 }
 
+// A crown or a key is a part of its own, so that it grows where it is won, and falls where it is
+// lost.
+void drawCrownOrKeyOfChip(Drawing& d, const Item& item) {
+    for (const diagram::HeadGlyph& glyph : item.scene().pose().glyphs)
+        if (glyph.process == item.index)
+            drawCrownOrKey(d, toQt(glyph.at), glyph.kind == diagram::HeadGlyph::Kind::Crown,
+                           d(glyph.grey ? Tone::InkFaint : Tone::Leader),
+                           d.look().presenting ? 1.25 : 1);
+}
+
 void addControlPlane(SceneItems& items, const diagram::ControlPlaneCard& card) {
     Item plane = machineItem(items, card.machine, card.box);
     plane.level = items.levelOn(card.machine, level::card);
@@ -300,6 +306,16 @@ void addControlPlane(SceneItems& items, const diagram::ControlPlaneCard& card) {
              .draw = drawChip,
              .spoken = spokenChip,
              .corner = card.slim ? 7.0 : 9.0});
+
+        const Item& chip = items.all().back();
+        items.add(
+            {.key = chip.key + " crown",
+             .box = chip.box.adjusted(chip.box.width() - 60, 0, 0, 0),
+             .level = level::glyph,
+             .index = chip.index,
+             .draw = drawCrownOrKeyOfChip,
+             .isShown = [part = chip.part](const Item& item) { return item.scene().shows(part); },
+             .change = Change::Falls});
     }
 }
 

@@ -116,7 +116,8 @@ void drawBand(Drawing& d, const Item& item) {
     if (item.scene().hasButtons() && d.look().controls)
         drawHandle(d, {title.right() - 6, title.center().y()}, 14, false);
     if (const auto& step = item.scene().frame().step; step && !band.reported.empty())
-        drawReported(d, toQt(band.reported), sentenceText(step->record));
+        drawReported(d, toQt(band.reported),
+                     item.scene().frame().leadsIn() ? QString() : sentenceText(step->record));
     if (item.scene().hasButtons() && !layout.legend.empty())
         drawKeyOfPods(d, item, toQt(layout.legend));
 }

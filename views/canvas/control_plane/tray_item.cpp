@@ -83,7 +83,9 @@ void drawTray(Drawing& d, const Item& item) {
     const story::Step* step = plane ? item.scene().frame().step.get() : nullptr;
     const bool stepReports = step && step->reports();
     const bool isElsewhere = stepReports || (step && hasCardOfItsOwn(*step, plane->records));
-    const QString record = step && !isElsewhere ? sentenceText(step->record) : QString();
+    const QString record = step && !isElsewhere && !item.scene().frame().leadsIn()
+                               ? sentenceText(step->record)
+                               : QString();
 
     const diagram::Tray& tray = *item.scene().layout().tray();
     const bool empty = tray.waiting.empty() && tray.unseen == 0 && record.isEmpty();

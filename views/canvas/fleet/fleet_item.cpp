@@ -276,7 +276,11 @@ void addFleet(SceneItems& items) {
         drawTiles(item, painter, census, sheet);
         drawTileMarks(item, painter);
     };
-    items.add({.key = "fleet", .box = toQt(layout.fleet->box), .draw = draw, .isShown = always});
+    items.add({.key = "fleet",
+               .box = toQt(layout.fleet->box),
+               .draw = draw,
+               .isShown = always,
+               .change = Change::Cuts});
 
     for (const diagram::WorkerCard& tile : layout.workers) {
         if (isCard(items.scene, tile)) continue;

@@ -32,6 +32,14 @@ struct ItemUnits {
     Look lookOf(Look ofScene) const;
 };
 
+// What a transition does with a part that differs from the last drawing.
+enum class Change : quint8 {
+    Glides, // It also grows when it comes, and shrinks when it goes.
+    Falls,  // The same, but it drops when it goes.
+    Fades,  // It is a layer, which has no place of its own.
+    Cuts    // It moves by itself, with the time of the film.
+};
+
 // Each function may be empty.
 struct Item {
     using Question = std::function<bool(const Item&)>;
@@ -53,6 +61,7 @@ struct Item {
     double dimmed = 0.55; // How much of its colours is left when the frame looks elsewhere.
     QRectF beyond = {};   // What it draws well outside its box.
     QRectF power = {};    // Its switch.
+    Change change = Change::Glides;
     bool isStop = true;   // Of the Tab key, if it has a part.
     ItemUnits units = {}; // SceneItems sets it, and the next.
     const CanvasScene* owner = nullptr;
@@ -82,6 +91,7 @@ struct DrawnPart {
     Part part;
     QRectF box; // In scene units, as are the primitives.
     Primitives primitives;
+    Change change = Change::Glides;
 };
 using DrawnParts = std::vector<DrawnPart>; // From the ground up.
 

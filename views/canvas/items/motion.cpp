@@ -180,6 +180,8 @@ void drawMessages(Drawing& d, const Item& item) {
     const diagram::Pose& pose = scene.pose();
     const bool hasWords = d.look().detail() != Detail::Small;
     ringPills(d, scene); // They get their places before any label of a message.
+    for (const diagram::Point pulse : pose.pulses)
+        d.dot(toQt(pulse), 4, d(Tone::Leader), d(Tone::Panel));
     for (const diagram::Token& token : pose.tokens) {
         drawToken(d, scene, token);
         scene.placer().take(squareAround(toQt(token.at), token.quiet ? 6 : 9));
@@ -199,28 +201,29 @@ void drawMessages(Drawing& d, const Item& item) {
             if (hasWords && (token.count == 1) == named) drawWordsOfToken(d, scene, token);
 }
 
-// Pods from the tray to their slots, photos to where they restore.
-void drawFlights(Drawing& d, const Item& item) {
-    const diagram::Pose& pose = item.scene().pose();
-    for (const diagram::PodFlight& flight : pose.pods) {
-        const cluster::PodPicture& pod = item.scene().picture().pods[flight.pod];
-        drawPod(d, pod,
-                {.at = toQt(flight.at),
-                 .radius = flight.radius,
-                 .hue = item.scene().hueOf(pod.ns, pod.workload),
-                 .plain = true});
-    }
-    for (const diagram::PhotoFlight& photo : pose.photos) {
-        const QPointF at = toQt(photo.at);
-        const QRectF box(at.x() - 45 * photo.scale, at.y() - 14 * photo.scale, 90 * photo.scale,
-                         28 * photo.scale);
-        d.box(box, 6, d(Tone::Canvas), d(Tone::Ink), 1.6);
-        d.strokeAt(at, cameraGlyph(), d(Tone::InkSoft), 1.8, photo.scale);
-    }
+// The frame empties clockwise, from its upper left corner.
+void drawDrainingFrame(Drawing& d, const QRectF& box, double left, const QColor& ink) {
+    constexpr double corner = 10;
+    const diagram::Road around{{{box.x(), box.y() + corner},
+                                {box.x(), box.bottom()},
+                                {box.right(), box.bottom()},
+                                {box.right(), box.y()},
+                                {box.x() + corner, box.y()}}};
+    // Steps of a hundredth spare the window a repaint in each frame of a long wait.
+    d.stroke(toQt(around.upTo(std::ceil(100 * left) / 100), corner), ink, d.look().stroke(3.4));
 }
 
 void drawWaits(Drawing& d, const Item& item) {
     const Look& look = d.look();
+    const std::vector<diagram::Ring>& rings = item.scene().pose().rings;
+    for (const diagram::Ring& ring : rings) {
+        const diagram::WorkerCard* card = item.scene().layout().worker(ring.machine);
+        const bool isLost = ring.kind != diagram::Wait::Kind::LeaderLease && card &&
+                            !card->isTile() && !card->isInside;
+        if (isLost && endsFirst(ring, rings))
+            drawDrainingFrame(d, toQt(card->box), ring.left, look(Tone::NotReady));
+    }
+
     for (const RingPill& pill : ringPills(d, item.scene())) {
         d.pill(pill.box, look(Tone::Panel), look(Tone::Border));
         constexpr double r = 6.5;
@@ -236,25 +239,14 @@ void drawWaitingMembers(Drawing& d, const Item& item) {
     const Look& look = d.look();
     const double size = look.presenting ? 1.25 : 1;
     for (const diagram::ElectionTimer& timer : item.scene().pose().timers)
-        drawEmptyingRing(d, toQt(timer.at), 7.5 * size, timer.left, look(Tone::Leader));
+        drawDrainingFrame(d, toQt(timer.chip), timer.left, look(Tone::Leader));
     for (const diagram::Hourglass& glass : item.scene().pose().hourglasses)
         drawHourglass(d, toQt(glass.at), glass.left, size);
 }
 
 void drawGlyphs(Drawing& d, const Item& item) {
-    drawFlights(d, item);
     drawWaits(d, item);
-    d.setOpacity(1);
-    drawChoice(d, item.scene());
     drawWaitingMembers(d, item);
-    const Look& look = d.look();
-    for (const diagram::HeadGlyph& glyph : item.scene().pose().glyphs) {
-        d.setOpacity(glyph.opacity);
-        drawCrownOrKey(d, toQt(glyph.at), glyph.kind == diagram::HeadGlyph::Kind::Crown,
-                       look(glyph.grey ? Tone::InkFaint : Tone::Leader),
-                       look.presenting ? 1.25 : 1);
-    }
-    d.setOpacity(1);
 }
 
 } // namespace
@@ -313,11 +305,13 @@ QPointF missedPlace(const CanvasScene& scene, const diagram::MissedHeartbeats& m
 }
 
 void addMessages(SceneItems& items) {
-    items.addLayer("messages", level::token, drawMessages);
+    items.addMotion("messages", level::token, drawMessages);
 }
 
 void addGlyphs(SceneItems& items) {
-    items.addLayer("glyphs", level::glyph, drawGlyphs);
+    items.addMotion("glyphs", level::glyph, drawGlyphs);
+    items.addLayer("choice", level::glyph,
+                   [](Drawing& d, const Item& item) { drawChoice(d, item.scene()); });
 }
 
 } // namespace maqueta::views

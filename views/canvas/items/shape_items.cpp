@@ -116,7 +116,7 @@ void addShapes(SceneItems& items) {
                    .beyond = squareAround(toQt(shape.tail.value_or(shape.box.centre())), 4),
                    .isStop = !shape.spoken.empty()});
     }
-    if (!list.lines.empty()) items.addLayer("lines", level::token, drawShapeLines);
+    if (!list.lines.empty()) items.addMotion("lines", level::token, drawShapeLines);
 }
 
 } // namespace maqueta::views

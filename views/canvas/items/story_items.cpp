@@ -1,8 +1,12 @@
 // The labelled arrow of a story's step, and the labels that a lesson puts beside parts.
+#include "views/canvas/control_plane/band_items.h"
 #include "views/canvas/items/item.h"
 #include "views/canvas/items/small_signs.h"
+#include "views/canvas/legend/message_signs.h"
+#include "views/canvas/pods/pod_painter.h"
 #include "views/canvas/scene_items.h"
 #include "views/canvas/view_items.h"
+#include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/trace_words.h"
 
@@ -33,14 +37,18 @@ void drawArrow(Drawing& d, const Item& item) {
         else
             d.arrowhead(tip, {last.dx(), last.dy()}, {headLength, headWidth}, ink);
     }
+
+    for (std::size_t i = 0; i < arrow.stops.size(); ++i)
+        if (arrow.drawn >= (i < arrow.rests.size() ? arrow.rests[i] : 1))
+            d.dot(toQt(arrow.stops[i]), 6, d(Tone::Panel), ink, 3);
     if (arrow.drawn < 1) return;
-    for (const diagram::Point stop : arrow.stops) d.dot(toQt(stop), 6, d(Tone::Panel), ink, 3);
     for (const diagram::Point at : arrow.confirmations) drawConfirmation(d, toQt(at), 9);
 }
 
 void drawArrowLabel(Drawing& d, const Item& item) {
     const diagram::Arrow& arrow = item.scene().pose().arrow;
-    if (arrow.roads.empty() || arrow.drawn < 0.5) return;
+    if (arrow.roads.empty() || arrow.drawn < (item.scene().pose().leadIn.cargo.empty() ? 0.5 : 2))
+        return;
     const story::Step& step = *item.scene().frame().step;
     const QString text = sentenceText(step.label);
     if (text.isEmpty()) return;
@@ -61,6 +69,67 @@ void drawArrowLabel(Drawing& d, const Item& item) {
     const QRectF pill = item.scene().placer().takeNear("arrow", wanted, near & item.box);
     d.pill(pill, d(Tone::Panel), ink, 2);
     d.label(pill.center(), text, words);
+}
+
+void drawWordsOfCargo(Drawing& d, const CanvasScene& scene, QPointF at, const QString& text,
+                      const QColor& fill, Tone ink) {
+    const Words words{
+        .px = 15, .weight = semiBold, .ink = d(ink), .align = Qt::AlignHCenter, .above = true};
+    QRectF pill({}, QSizeF(d.width(text, words) + 20, std::max(28.0, d.look().px(15) + 10)));
+    pill.moveCenter(at);
+    pill.moveRight(std::min(pill.right(), scene.layout().bounds.right() - 2));
+    pill.moveLeft(std::max(pill.left(), scene.layout().bounds.x + 2));
+    d.pill(pill, fill, d(ink), 2);
+    d.label(pill.center(), text, words);
+}
+
+void drawCopyOfRecord(Drawing& d, const CanvasScene& scene, const diagram::Cargo& cargo) {
+    const double px = d.look().px(12);
+    QRectF sheet(0, 0, 9 * px, 1.9 * px);
+    sheet.moveCenter(toQt(cargo.at));
+    drawRecord(d, sheet, d(Tone::Ink), 1.8);
+
+    const QPointF sign(sheet.x() + px, sheet.center().y());
+    d.strokeAt(sign, hexagon({}, 0.45 * px),
+               workloadHue(scene.hueOf(cargo.ns, cargo.name), d.look().theme), 1.6);
+    d.label(sign + QPointF(0.9 * px, 0), toQString(cargo.name),
+            {.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .widest = 6.4 * px, .above = true});
+}
+
+void drawOneCargo(Drawing& d, const CanvasScene& scene, const diagram::Cargo& cargo) {
+    using enum diagram::Cargo::Kind;
+    const story::Step& step = *scene.frame().step;
+    const cluster::PodPicture* pod = scene.picture().pod(step.pod.ns, step.pod.name);
+    const QPointF at = toQt(cargo.at);
+    if (cargo.burst > 0) return drawLostMessage(d, at, cargo.burst);
+    if (cargo.kind == Record) return drawCopyOfRecord(d, scene, cargo);
+    if (cargo.kind == Question)
+        return drawWordsOfCargo(d, scene, at, CanvasText::tr("vote for me?"), d(Tone::Panel),
+                                Tone::Ink);
+    if (cargo.kind == Vote)
+        return drawWordsOfCargo(d, scene, at, CanvasText::tr("vote"), d(Tone::Leader), Tone::Panel);
+    if (cargo.kind == Label || !pod)
+        return drawWordsOfCargo(d, scene, at, sentenceText(step.label), d(Tone::Panel), Tone::Ink);
+
+    constexpr double radius = 16;
+    d.dot(at, radius + 5, d(Tone::Panel), d(Tone::Ink), d.look().stroke(2.8));
+    drawPod(
+        d, asRecord(*pod),
+        {.at = at, .radius = radius, .hue = scene.hueOf(pod->ns, pod->workload), .plain = true});
+}
+
+void drawCargo(Drawing& d, const Item& item) {
+    const diagram::LeadIn& leadIn = item.scene().pose().leadIn;
+    if (const auto& ballot = leadIn.ballot) {
+        const double px = d.look().px(12);
+        const bool hasTwoLines = ballot->chip.h > 2 * px + 12;
+        QPointF place(ballot->chip.x + (hasTwoLines ? 1.2 : 4.4) * px,
+                      ballot->chip.y + (hasTwoLines ? 0.72 : 0.5) * ballot->chip.h);
+        for (std::size_t i = 0; i < ballot->needed; ++i, place.rx() += 1.2 * px)
+            d.dot(place, 0.45 * px, i < ballot->votes ? d(Tone::Leader) : QColor(), d(Tone::Panel),
+                  1.6);
+    }
+    for (const diagram::Cargo& cargo : leadIn.cargo) drawOneCargo(d, item.scene(), cargo);
 }
 
 void drawLessonLabels(Drawing& d, const Item& item) {
@@ -99,8 +168,9 @@ void drawLessonLabels(Drawing& d, const Item& item) {
 
 // The arrow passes under the client and the load balancer. Its label lies above the faults' badges.
 void addArrow(SceneItems& items) {
-    items.addLayer("arrow", level::token, drawArrow);
+    items.addMotion("arrow", level::token, drawArrow);
     items.addLayer("arrow's label", level::note, drawArrowLabel);
+    items.addMotion("cargo", level::note, drawCargo);
 }
 
 void addLessonLabels(SceneItems& items) {

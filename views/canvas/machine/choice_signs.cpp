@@ -89,6 +89,15 @@ const cluster::SchedulerChoice* shownChoice(const CanvasScene& scene) {
     return dragged.pinned ? nullptr : &dragged.choice;
 }
 
+double weighedOf(const CanvasScene& scene, const diagram::WorkerCard& card) {
+    const std::vector<diagram::WorkerCard>& all = scene.layout().workers;
+    const double weighed = scene.pose().leadIn.weighed * double(all.size());
+    return std::clamp(
+        weighed - double(std::ranges::count_if(
+                      all, [&](const auto& other) { return other.machine < card.machine; })),
+        0.0, 1.0);
+}
+
 void drawChoice(Drawing& d, const CanvasScene& scene) {
     constexpr double narrowest = 55;
     const cluster::SchedulerChoice* choice = shownChoice(scene);
@@ -97,11 +106,13 @@ void drawChoice(Drawing& d, const CanvasScene& scene) {
     for (const diagram::WorkerCard& card : scene.layout().workers) {
         const auto* its = choice->of(scene.picture().machines[card.machine].spec.name);
         const QRectF box = its ? placeOfChoice(d, scene, card, *its) : QRectF();
-        if (!its || box.width() < narrowest) continue;
+        if (!its || box.width() < narrowest || weighedOf(scene, card) < 1) continue;
 
         const QString name = QStringLiteral("choice %1").arg(card.machine);
         const QRectF near = box | toQt(card.box).adjusted(0, -box.height(), 0, 0);
-        drawNodeChoice(d, scene.placer().takeNear(name, box, near), *its);
+        // There is no winner until all have been weighed.
+        if (its->rank != cluster::NodeChoice::Rank::Best || scene.pose().leadIn.weighed == 1)
+            drawNodeChoice(d, scene.placer().takeNear(name, box, near), *its);
     }
 }
 

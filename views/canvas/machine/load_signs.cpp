@@ -88,7 +88,8 @@ void drawBars(Drawing& d, const Item& item, const diagram::WorkerCard& card, boo
     if (hasHeading && !shownChoice(item.scene()) && d.look().px(12) <= line.height())
         d.label({line.right(), line.y() - card.words / 2}, heading, soft);
 
-    const auto [cpu, memory] = cpuAndMemory(item);
+    auto [cpu, memory] = cpuAndMemory(item);
+    for (MachineLoad* load : {&cpu, &memory}) load->added *= weighedOf(item.scene(), card);
     const QString percent = hasHeading ? QStringLiteral("%1 %") : CanvasText::tr("%1 % req.");
     drawBar(d, item, line, CanvasText::tr("CPU"), cpu, percent);
     drawBar(d, item, line.translated(0, line.height()), CanvasText::tr("Memory"), memory, percent);

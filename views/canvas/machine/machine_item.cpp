@@ -156,7 +156,7 @@ bool isMachineInFocus(const Item& item) {
 void drawMachineGround(Drawing& d, const Item& item) {
     const Look& look = d.look();
     const diagram::MachinePose* pose = item.scene().pose().ofMachine(std::uint32_t(item.index));
-    if (pose && pose->appear < 1) d.setOpacity(pose->appear);
+
     const bool known = machineOf(item).exists && !machineOf(item).spec.managed;
     const auto side = sideOfCut(item);
     const Part kubelet{.kind = Part::Kind::Process, .machine = item.part.machine};

@@ -36,6 +36,11 @@ cluster::PodPicture withoutState(cluster::PodPicture pod) {
     return pod;
 }
 
+bool isHeldInTray(const CanvasScene& scene, const cluster::PodPicture& pod) {
+    const diagram::Tray* tray = scene.layout().tray();
+    return tray && pod.machine >= 0 && tray->held == story::Named{pod.ns, pod.name};
+}
+
 bool isPodInFocus(const Item& item) {
     if (item.isLookedAt()) return true;
     const cluster::Picture& now = item.scene().picture();
@@ -103,18 +108,22 @@ double marginOfFrame(const Item& item, const diagram::PodSlot& slot) {
 
 void drawPodItem(Drawing& d, const Item& item, const diagram::PodSlot& slot, bool inTray) {
     const cluster::PodPicture& pod = item.scene().picture().pods[slot.pod];
-    const bool flying = item.scene().pose().flightOf(slot.pod) != nullptr;
-    const double appear = item.scene().pose().appearOf(slot.pod), r = slot.radius;
+    const bool isHeld = isHeldInTray(item.scene(), pod);
+    const auto& cargo = item.scene().pose().leadIn.cargo;
+    if (inTray && isHeld && base::findBy(cargo, &diagram::Cargo::kind, diagram::Cargo::Kind::Pod))
+        return;
+
+    const double r = slot.radius;
     const QPointF at = toQt(slot.at);
-    PodStyle style = styleOf(item.scene(), pod, at, r * (0.6 + 0.4 * appear));
-    style.slotOnly = flying;
+    PodStyle style = styleOf(item.scene(), pod, at, r);
+    style.slotOnly = isHeld && !inTray;
     if (pod.machine >= 0 && !inTray) {
         const auto& machine =
             item.scene().picture().machines[static_cast<std::size_t>(pod.machine)];
         style.dim = !machine.on && pod.look != PodLook::Unknown;
     }
     style.plain = inTray;
-    d.setOpacity(appear);
+
     const bool traffic = !inTray && item.scene().layout().as<diagram::TrafficLayout>();
     if (traffic && !pod.policies.empty()) {
         // A small pod stands close to its neighbours, so it steps back to make room for its fence.
@@ -128,16 +137,18 @@ void drawPodItem(Drawing& d, const Item& item, const diagram::PodSlot& slot, boo
     const double ringGap = hasLittleRoom ? 2.5 : 3.5;
     // Dimmed pods keep their contrast, so the one that a sentence names needs a sign of its own.
     if (const auto& step = item.scene().frame().step;
-        step && step->pod == story::Named{pod.ns, pod.name})
+        step && !style.slotOnly && step->pod == story::Named{pod.ns, pod.name})
         d.dot(at, style.radius + ringGap, {}, d(Tone::Ink), d.look().stroke(2.8));
     else if (item.scene().frame().focus.contains(item.part) && !showsRequest)
         d.stroke(hexagon(at, style.radius + std::max(4.0, 0.2 * r)), d(Tone::Ink),
                  d.look().stroke(1.4));
     if (d.look().shapes) d.record(PaintedShape::Kind::Pod, hexagon(at, style.radius));
-    if (item.scene().frame().hidesPods)
-        drawStillPod(d, withoutState(pod), style);
+    if (inTray && isHeld) // Its record is all that the band shows.
+        drawPod(d, asRecord(pod), style);
+    else if (item.scene().frame().hidesPods)
+        drawPod(d, withoutState(pod), style);
     else
-        drawStillPod(d, pod, style);
+        drawPod(d, pod, style);
     if (traffic && (pod.look == PodLook::Running || pod.look == PodLook::Failed))
         drawNoEntry(d, at + QPointF(0.7 * r, -0.7 * r), std::max(4.0, 0.3 * r));
     const bool below = slot.name == diagram::PodName::Below;
@@ -175,7 +186,10 @@ void addPod(SceneItems& items, const diagram::PodSlot& slot, bool inTray) {
     };
     // Another cluster, or another branch, gives the same uids to other pods.
     items.add(
-        {.key = toQString("pod " + pod.ns + '/' + pod.name + '/' + pod.uid),
+        {.key = toQString((!isHeldInTray(scene, pod) ? "pod "
+                           : inTray                  ? "held "
+                                                     : "slot ") +
+                          pod.ns + '/' + pod.name + '/' + pod.uid),
          .part = objectPart("Pod", pod.ns, pod.name),
          .box = box,
          .level = isOnCard ? items.levelOn(std::uint32_t(pod.machine), level::pod)
@@ -189,7 +203,8 @@ void addPod(SceneItems& items, const diagram::PodSlot& slot, bool inTray) {
          .outline = outline,
          .corner = 6,
          .dimmed = dimmedPod(scene.look().theme),
-         .beyond = toQt(slot.nameBox)});
+         .beyond = toQt(slot.nameBox),
+         .isStop = !inTray || !isHeldInTray(scene, pod)});
 }
 
 } // namespace maqueta::views

@@ -258,17 +258,16 @@ PodStyle styleOf(const CanvasScene& scene, const cluster::PodPicture& pod, QPoin
 
 void drawPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style) {
     const PodPainter painter(d.look(), pod, style);
-    Drawing inner = d.within(style.at, 1, d.look());
-    painter.drawShape(inner);
-    painter.drawWords(d);
-}
-
-void drawStillPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style) {
-    const PodPainter painter(d.look(), pod, style);
     const double room = style.radius * 1.2 + 3; // A disk stands out below.
     d.symbol(painter.key(), style.at, {-room, -room, 2 * room, 2 * room},
              [&](Drawing& inner) { painter.drawShape(inner); });
     painter.drawWords(d);
+}
+
+cluster::PodPicture asRecord(cluster::PodPicture pod) {
+    pod.look = PodLook::Assigned;
+    pod.running = false;
+    return pod;
 }
 
 int restartsOf(const cluster::PodPicture& pod) {

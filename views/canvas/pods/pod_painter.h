@@ -32,10 +32,9 @@ struct PodStyle {
 PodStyle styleOf(const CanvasScene& scene, const cluster::PodPicture& pod, QPointF at,
                  double radius);
 void drawPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style);
-// Like drawPod(), but takes the shape from the pixmap cache.
-void drawStillPod(Drawing& d, const cluster::PodPicture& pod, const PodStyle& style);
 
 // Includes init containers and sidecars.
+cluster::PodPicture asRecord(cluster::PodPicture pod); // Before any container runs.
 int restartsOf(const cluster::PodPicture& pod);
 // Returns whether a hexagon has room for the number of its restarts, beside a version or alone.
 bool countFits(const Look& look, double radius, bool versioned);

@@ -1,0 +1,41 @@
+// The cause of a step travels during its lead-in, over the picture from before the step. All of it
+// is a pure function of the part of the lead-in that has passed.
+#pragma once
+
+#include "diagram/motion/arrow.h"
+
+#include <optional>
+
+namespace maqueta::diagram {
+
+struct Layout;
+
+struct Cargo {
+    enum class Kind : std::uint8_t { Label, Pod, Question, Vote, Record };
+
+    Kind kind = Kind::Label;
+    Point at;
+    double burst = 0;      // It grows to 1 where nobody takes a message.
+    std::string name = {}; // Of a record.
+    std::string ns = {};
+};
+
+struct Ballot {
+    Box chip;
+    std::size_t votes = 0, needed = 0;
+};
+
+struct LeadIn {
+    std::vector<Cargo> cargo;
+    std::optional<Ballot> ballot;
+    double weighed = 1; // The part of the workers that the Scheduler has looked at.
+};
+
+// Returns 0 for a step without an arrow. It is shorter than the time that the caption is read.
+double leadInMs(const story::Step& step);
+
+// `part` runs from 0 to 1. It also sets how much of the arrow is drawn, as the cargo's trail.
+LeadIn leadInAt(double part, const story::Step& step, const cluster::Picture& picture,
+                const Layout& layout, Arrow& arrow);
+
+} // namespace maqueta::diagram

@@ -1,0 +1,45 @@
+// What a window shows of its scene: the last drawing, with its transitions. It compares each
+// drawing with the one before, and asks the view to paint only where they differ. Transitions have
+// a clock of their own, so they end even if no further frame comes.
+#pragma once
+
+#include "views/canvas/frame.h"
+#include "views/canvas/transition.h"
+
+#include <QElapsedTimer>
+#include <QGraphicsView>
+#include <QTimer>
+
+namespace maqueta::views {
+
+class CanvasScene;
+
+class ShownDrawing : public QObject {
+    Q_OBJECT
+
+public:
+    ShownDrawing(QGraphicsView& view, const CanvasScene& scene);
+
+    // Call it when the scene has got `frame` in place of `before`.
+    void follow(const Frame& before, const Frame& frame);
+    void cut() { transition_.clear(); }
+    // `exposed` is in units of the scene.
+    void paint(QPainter& painter, const QRectF& exposed);
+    Part movingPartAt(QPointF at) const { return transition_.movingPartAt(at); }
+
+private:
+    QRectF seen() const;
+    DrawnParts draw();
+    void refresh();
+
+    QGraphicsView& view_;
+    const CanvasScene& scene_;
+    Transition transition_;
+    Transition::Mode mode_ = Transition::Mode::Cuts; // For the next drawing.
+    DrawnParts shown_;
+    QTransform toView_; // Of `shown_`.
+    QElapsedTimer clock_;
+    QTimer next_;
+};
+
+} // namespace maqueta::views
