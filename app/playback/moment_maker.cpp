@@ -86,6 +86,18 @@ const diagram::Director::Told* MomentMaker::addLeadIn(Moment& moment,
     return told;
 }
 
+// It is there when the copies of the records have arrived.
+void MomentMaker::leaveOutComingSnapshot(cluster::Picture& picture) const {
+    const diagram::Director::Told* next = lookahead_.director().toldAfter(movie_);
+    if (!next || next->beat.kind != cluster::BeatKind::SnapshotSaved ||
+        next->leadsFrom == next->movie)
+        return;
+    if (playhead_.rests() && movie_ <= next->leadsFrom) return;
+
+    const auto number = next->beat.get(cluster::field::number);
+    std::erase_if(picture.snapshots, [&](const auto& each) { return number == each.number; });
+}
+
 // A later action may have changed the reasons.
 void MomentMaker::addRefusal(views::Frame& frame) {
     const story::Story& story = *frame.story;
@@ -193,6 +205,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     if (picture->now < closedRequest_) closedRequest_ = sim::Time::never();
     if (!picture->request.empty() && isClosed(picture->request.front())) picture->request.clear();
     if (lesson_) lesson_->select(*picture, playhead_.told());
+    leaveOutComingSnapshot(*picture);
     typed_.addTo(*picture, history_.world(), lookahead_.director(), movie_);
     const sim::Time trail = trailBegin();
     const auto& transits = history_.transits();

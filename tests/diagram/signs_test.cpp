@@ -36,8 +36,8 @@ private Q_SLOTS:
         };
         auto two = crowns();
         QCOMPARE(two.size(), std::size_t(2));
-        QVERIFY(!two[0].grey && chip(1).contains(two[0].at));
-        QVERIFY(two[1].grey && chip(0).contains(two[1].at));
+        QVERIFY(two[0].grey && chip(0).contains(two[0].at));
+        QVERIFY(!two[1].grey && chip(1).contains(two[1].at));
         old.believes = false;
         QCOMPARE(crowns().size(), std::size_t(1));
     }

@@ -57,7 +57,7 @@ private Q_SLOTS:
         const views::DrawnParts halfway = transition.follow(next, half, Mode::Moves);
         QCOMPARE(halfway.size(), 2U);
         for (const views::DrawnPart& part : halfway) {
-            QCOMPARE(part.box.width(), 65);
+            QCOMPARE(part.box.width(), 65.0);
             QCOMPARE(part.primitives.at(0).opacity, 0.5);
         }
         QCOMPARE(transition.follow(next, whole, Mode::Moves).size(), 1U);

@@ -101,8 +101,11 @@ void Director::watch(const cluster::Beat& beat, double shown) {
         film.interrupts = step && before && before->action->seq > teller_.story()->action->seq &&
                           !told_.empty() && beat.at - told_.back().beat.at > sim::seconds(1);
         film.brisk = !step;
-        if (step) film.leadMs = leadInMs(*teller_.story()->steps.back());
         film.leadsAt = momentBefore(beat);
+        // A snapshot takes no time, so there is no earlier moment. Its lead-in leaves it out
+        // instead.
+        if (step && (film.leadsAt < beat.at || beat.kind == cluster::BeatKind::SnapshotSaved))
+            film.leadMs = leadInMs(*teller_.story()->steps.back());
     }
     if (beat.kind == cluster::BeatKind::Acted) lastAction_ = beat.at;
     const double leadsFrom = film_.add(film, shown);

@@ -185,7 +185,6 @@ std::optional<double> MovieMap::addAfterLeadIn(const FilmBeat& beat, double show
         knots_.push_back({start.at, std::max(cut, knots_.back().movie), 0});
         fixed_ = knots_.size();
     }
-    if (start.at >= beat.at) return std::nullopt;
 
     const double begins = add(start, shown), arrives = begins + beat.leadMs;
     knots_.push_back({start.at, arrives, 0});

@@ -40,7 +40,7 @@ struct FilmBeat {
     // A lead-in shows the caption for so long over the picture of `leadsAt`, while the cause
     // travels.
     double leadMs = 0;
-    sim::Time leadsAt = {};
+    sim::Time leadsAt = {}; // Not after `at`.
 };
 
 // StoryByClock is as slow as Story where there is something to read, but shortens nothing. Nobody
