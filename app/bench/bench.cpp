@@ -75,6 +75,7 @@ These use a window of 1920x1080 pixels with software rendering:
 
   frame_class_p95, frame_large_p95    CPU time of the window's thread per frame, with ten nodes,
                                       and with 240 workers and 10,000 pods
+  frame_story_p95                     the same while a story moves, with 4 and with 50 workers
   pictures_class, pictures_large      updates for the window that these running clusters can
                                       produce per second of CPU time
   start                               time from the start of the program to its first frame

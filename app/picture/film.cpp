@@ -155,6 +155,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
         player.scrub(std::clamp(begin + i * frameMs - hold, begin, end));
         views::Frame frame = player.moment()->frame;
         frame.settled = begin + i * frameMs - hold > end;
+        frame.isOfVideo = format != views::PictureFormat::Gif;
         if (options.size.isEmpty()) options.size = views::sizeOf(frame, options);
         if (!writer)
             if (const QString why = views::whyNoPixels(frame, options); !why.isEmpty())

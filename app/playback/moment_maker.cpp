@@ -51,8 +51,9 @@ void MomentMaker::tell(Moment& moment) {
     if (lesson_) lesson_->drawOver(frame, told);
     // A lesson's sentence has the arrow of the story, where that tells the same beat.
     if (told && told->step && !frame.asks && !lesson_->isLeft()) frame.step = told->step;
-    frame.messages = frame.teaches = lesson_ && !lesson_->isLeft();
-    told = addLeadIn(moment, told);
+    frame.messages = false;
+    frame.teaches = lesson_ && !lesson_->isLeft();
+    told = frame.teaches ? addLeadInOfLesson(frame, told) : addLeadIn(moment, told);
     if (told && !frame.asks && says() != Narrator::Says::NoCauses) addChoice(frame, *told);
     if (frame.story && !frame.step && !frame.choice && says() == Narrator::Says::All)
         addRefusal(frame);
@@ -65,7 +66,7 @@ const diagram::Director::Told* MomentMaker::addLeadIn(Moment& moment,
     views::Frame& frame = moment.frame;
     const diagram::Director& director = lookahead_.director();
     const diagram::Director::Told* leading = director.leadingAt(movie_);
-    if (leading && says() == Narrator::Says::All && !moment.building && !frame.teaches) {
+    if (leading && says() == Narrator::Says::All && !moment.building && leading->story) {
         told = leading;
         frame.story = told->story;
         frame.step = told->story->steps.back();
@@ -73,8 +74,7 @@ const diagram::Director::Told* MomentMaker::addLeadIn(Moment& moment,
     }
     if (!told || !told->story || told->leadsFrom == told->movie) return told;
 
-    if (frame.step)
-        frame.lead = std::min(1.0, (movie_ - told->leadsFrom) / (told->movie - told->leadsFrom));
+    if (frame.step) frame.lead = told->leadAt(movie_);
 
     const story::Step& step = *told->story->steps.back();
     const diagram::Director::Told* next = director.toldAfter(movie_);
@@ -83,6 +83,24 @@ const diagram::Director::Told* MomentMaker::addLeadIn(Moment& moment,
                             next->story->steps.back()->pod == step.pod;
     if (startsNext || (frame.step && step.milestone == story::Milestone::Scheduled))
         frame.heldPod = step.pod;
+    return told;
+}
+
+// An answer keeps its caption while the step that shows it leads in.
+const diagram::Director::Told*
+MomentMaker::addLeadInOfLesson(views::Frame& frame, const diagram::Director::Told* told) const {
+    const diagram::Director::Told* leading = lookahead_.director().leadingAt(movie_);
+    if (leading && leading->step && !lesson_->asks()) {
+        told = leading;
+        frame.step = told->step;
+        if (!lesson_->showsAnswer()) frame.caption = captionOf(told);
+        frame.focus = lesson_->focus(told, movie_);
+    }
+
+    // Later, the messages that lead to the next step are drawn again.
+    const bool hasCargo =
+        told && told->leadsFrom < told->movie && movie_ < told->movie + diagram::longestHopMs;
+    if (hasCargo && frame.step) frame.lead = told->leadAt(movie_);
     return told;
 }
 
@@ -250,6 +268,8 @@ std::shared_ptr<Moment> MomentMaker::moment() {
         out->recorded = movie_ < playhead_.movieOfBegin();
     }
     if (lesson_) out->lesson = lesson_->state(playhead_.told());
+    if (frame.teaches && frame.leadsIn())
+        out->lesson.subject = lesson_->state(lookahead_.director().leadingAt(movie_)).subject;
     addStore(*out, *picture);
     if (run_.exercise_ && run_.exercise_->begun())
         out->exercise = run_.exercise_->state(history_, playhead_.rests());

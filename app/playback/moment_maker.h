@@ -46,6 +46,8 @@ private:
     void addStore(Moment& moment, cluster::Picture& picture);
     const diagram::Director::Told* addLeadIn(Moment& moment,
                                              const diagram::Director::Told* told) const;
+    const diagram::Director::Told* addLeadInOfLesson(views::Frame& frame,
+                                                     const diagram::Director::Told* told) const;
     void leaveOutComingSnapshot(cluster::Picture& picture) const;
     void addRefusal(views::Frame& frame);
     void addComparison(Moment& moment, sim::Time trail);

@@ -10,7 +10,7 @@
 namespace maqueta::app {
 namespace {
 
-constexpr double coreShareAtRest = 0.07;
+constexpr double coreShareAtRest = 0.025;
 constexpr double shortestRestSeconds = 0.05;
 constexpr double longestRestSeconds = 0.25;
 constexpr std::chrono::milliseconds hiddenInterval{500};

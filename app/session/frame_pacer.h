@@ -2,8 +2,8 @@
 // filter, the pacer learns whether the window is hidden and whether it receives input.
 //
 // The rate is 60 ticks a second during work, a lesson, recent input or recent events. It is two for
-// a hidden window, and none for a paused one without an open port. At rest it is what fits into 7 %
-// of a core, from 4 to 20. A fixed rate would not do, because a frame's cost depends on screen,
+// a hidden window, and none for a paused one without an open port. At rest it is what fits into 2.5
+// % of a core, from 4 to 20. A fixed rate would not do, because a frame's cost depends on screen,
 // cluster and computer. Playback keeps its speed at every rate.
 #pragma once
 

@@ -101,6 +101,39 @@ std::optional<Figure> frameLarge(Lab&) {
     return Figure{quantile(stage.app.busyFrames, 0.95), "ms"};
 }
 
+// Only frames with a cargo on its way count, and those of the transition that follows it.
+std::optional<double> frameOfStory(int workers) {
+    const QTemporaryDir folder;
+    const QString file = folder.filePath(QStringLiteral("story.maqueta"));
+    if (!saveDocument(loadedCluster(workers, 4, 3 * workers), file.toStdString())) return {};
+
+    Stage stage(file);
+    stage.window->show();
+    if (!stage.waitFor([&] { return stage.moment() != nullptr; }, openTimeoutMs)) return {};
+
+    std::vector<double> taken;
+    double lastCargoMs = -views::transitionMs;
+    stage.app.watch(stage.window.get());
+    stage.app.onFrame = [&] {
+        const views::Frame& frame = stage.window->canvas()->currentFrame();
+        if (frame.leadsIn()) lastCargoMs = frame.movieMs;
+        if (frame.movieMs < lastCargoMs + views::transitionMs)
+            taken.push_back(stage.app.busyFrames.back());
+    };
+    stage.window->session().play();
+    stage.window->session().act(cluster::ScaleObject{.name = "load-0", .replicas = 2 * workers});
+    const bool isEnough = stage.waitFor([&] { return taken.size() >= frames; }, openTimeoutMs);
+    stage.app.onFrame = nullptr;
+    return isEnough ? std::optional(quantile(taken, 0.95)) : std::nullopt;
+}
+
+std::optional<Figure> frameStory(Lab&) {
+    useSoftwareRendering();
+    const std::optional<double> few = frameOfStory(4), many = frameOfStory(50);
+    if (!few || !many) return {};
+    return Figure{std::max(*few, *many), "ms", {{"4_workers_ms", *few}, {"50_workers_ms", *many}}};
+}
+
 // How many pictures a second the session's thread could hand to the window, the cluster's life
 // between them included.
 std::optional<Figure> picturesOf(document::Document document, const cluster::Intervention& act) {
@@ -288,25 +321,16 @@ std::optional<Figure> start(Lab&) {
 }
 
 constexpr auto benches = std::to_array<Bench>({
-    {"frame_class_p95", frameClass},
-    {"frame_large_p95", frameLarge},
-    {"pictures_class", picturesClass},
-    {"pictures_large", picturesLarge},
-    {"start", start},
-    {"input_to_paint_p99", inputToPaint},
-    {"frame_traffic_p95", frameTraffic},
-    {"frame_drag_p95", frameDrag},
-    {"rest_playing", restPlaying},
-    {"rest_exercise", restExercise},
-    {"rest_paused", restPaused},
-    {"rest_hidden", restHidden},
-    {"export_application", exportApplication},
-    {"export_tangle", exportTangle},
-    {"export_entries", exportEntries},
-    {"frame_grid_p95", frameGrid},
-    {"frame_store_p95", frameStore},
-    {"frame_full_p95", frameFull},
-    {"select_full", selectFull},
+    {"frame_class_p95", frameClass},      {"frame_large_p95", frameLarge},
+    {"frame_story_p95", frameStory},      {"pictures_class", picturesClass},
+    {"pictures_large", picturesLarge},    {"start", start},
+    {"input_to_paint_p99", inputToPaint}, {"frame_traffic_p95", frameTraffic},
+    {"frame_drag_p95", frameDrag},        {"rest_playing", restPlaying},
+    {"rest_exercise", restExercise},      {"rest_paused", restPaused},
+    {"rest_hidden", restHidden},          {"export_application", exportApplication},
+    {"export_tangle", exportTangle},      {"export_entries", exportEntries},
+    {"frame_grid_p95", frameGrid},        {"frame_store_p95", frameStore},
+    {"frame_full_p95", frameFull},        {"select_full", selectFull},
     {"search_full", searchFull},
 });
 

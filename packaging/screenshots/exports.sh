@@ -105,4 +105,11 @@ npm_add . mermaid@11.12.0 >/dev/null
 } >mermaid.html
 browse mermaid "file://$PWD/mermaid.html" 1200,900
 
-maqueta export failover.maqueta --film story --fps 5 --size 1040x640 --no-legend --to "$pictures/failover.gif"
+echo '{"at": "90s", "act": "scale", "name": "web", "replicas": 4}' >scheduling.jsonl
+printf '%s\n' '{"at": "60s", "act": "save-snapshot"}' \
+    '{"at": "70s", "act": "delete", "kind": "Deployment", "name": "web"}' \
+    '{"at": "120s", "act": "restore-snapshot"}' >recovery.jsonl
+for story in scheduling failover recovery; do
+    maqueta run --apply example:shop --script $story.jsonl --for 4m --out $story.maqueta >/dev/null
+    maqueta export $story.maqueta --film story --fps 10 --size 1040x640 --no-legend --to "$pictures/$story.gif"
+done

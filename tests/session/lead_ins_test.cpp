@@ -1,8 +1,10 @@
 // A story is played ten times a second, without being painted: the cause of each step travels over
 // the picture from before it, and its result comes when it arrives.
+#include "app/course/lesson_file.h"
 #include "session/player_stage.h"
 #include "test_program.h"
 #include "views/canvas/canvas_scene.h"
+#include "views/canvas/transition.h"
 
 using namespace maqueta;
 
@@ -46,7 +48,112 @@ class LeadInsTest : public tests::PlayerStage {
                                    [&](const Seen& seen) { return seen.kinds.contains(kind); });
     }
 
+    // Returns what is wrong with a frame of a lead-in, or nothing.
+    static QString faultOf(const Seen& played, Player& player) {
+        const views::Frame& frame = played.frame;
+        const cluster::Beat& result = *frame.step->beat;
+        const bool isEarlier =
+            frame.picture->now < result.at || result.kind == cluster::BeatKind::SnapshotSaved;
+        if (!isEarlier) return frame.caption.bold + " shows its result";
+
+        player.scrub(frame.movieMs);
+        const Seen scrubbed = seenIn(player);
+        const bool isSame =
+            scrubbed.frame.picture->now == frame.picture->now && scrubbed.cargo == played.cargo;
+        return isSame ? QString() : frame.caption.bold + " differs after scrubbing";
+    }
+
+    static cluster::PowerOff leaderOff(Player& player) {
+        const auto picture = player.moment()->frame.picture;
+        return {picture->machines[picture->processes[std::size_t(picture->etcdLeader)].machine]
+                    .spec.name};
+    }
+
+    // Returns the share of the frames of its story in which the drawing differs from the one
+    // before.
+    static double movingShareOf(Player& player, const cluster::Intervention& what) {
+        constexpr int tickMs = 100, mostTicks = 1200;
+        views::CanvasScene scene;
+        scene.setLook({.controls = false}); // It has no pulses.
+        views::Transition transition;
+        views::DrawnParts before;
+        if (!player.actions().act(what, player.displayed()).ok) return 0;
+
+        int moving = 0, ticks = 0;
+        for (player.play(); ticks < mostTicks; ++ticks) {
+            player.tick(tickMs);
+            const views::Frame frame = player.moment()->frame;
+            if (!frame.step && frame.caption.outcome == story::Outcome::Met) break;
+
+            scene.setFrame(frame);
+            const views::DrawnParts now = transition.follow(
+                *scene.drawing(scene.sceneRect()), ticks * tickMs, views::Transition::Mode::Moves);
+            moving += !std::ranges::equal(before, now, {}, &views::DrawnPart::primitives,
+                                          &views::DrawnPart::primitives);
+            before = now;
+        }
+        qInfo("%d of %d frames move", moving, ticks);
+        return double(moving) / ticks;
+    }
+
 private Q_SLOTS:
+    void everyActionShowsItsCauseFirstAndScrubbingAgrees() {
+        const std::vector<cluster::Intervention> actions{
+            scale(5),
+            scale(1),
+            cluster::SetImage{.name = "web", .container = {}, .image = "nginx:1.28"},
+            cluster::Drain{"worker-1"},
+            powerCut(),
+            cluster::PullCable{"worker-2"},
+            cluster::PowerOff{"control-plane-1"},
+            cluster::PowerOff{"control-plane-2"},
+            cluster::PowerOff{"control-plane-3"},
+            cluster::SaveSnapshot{},
+            cluster::DeleteObject{.kind = "Deployment", .name = "web", .graceSeconds = {}}};
+        for (const cluster::Intervention& action : actions) {
+            Player player = running();
+            for (const Seen& seen : leadInsOf(player, action, 45))
+                QCOMPARE(faultOf(seen, player), "");
+        }
+    }
+
+    void everyLessonShowsItsCausesFirst() {
+        std::size_t withCargo = 0;
+        for (const std::string& id : app::builtInLessonIds()) {
+            const auto lesson = app::loadLesson(id);
+            if (lesson->exercise) continue;
+
+            const auto performance = lessons::perform(*lesson);
+            Player player(lessons::documentOf(*lesson, *performance),
+                          *lesson->stage.cluster.settings.configuration());
+            player.lesson().start(*lesson, *performance);
+
+            std::vector<Seen> all;
+            for (int ticks = 0; !player.moment()->lesson.finished; ++ticks) {
+                QVERIFY2(ticks < 10'000, id.c_str());
+                if (!player.moment()->playing) player.play();
+                player.tick(100);
+                const auto moment = player.moment();
+                if (!moment->frame.leadsIn()) continue;
+
+                QVERIFY2(moment->lesson.answers.isEmpty(), "a cargo would give the answer away");
+                all.push_back(seenIn(player));
+            }
+            withCargo += !all.empty();
+            for (const Seen& seen : all) QCOMPARE(faultOf(seen, player), "");
+        }
+        qInfo("%zu lessons have lead-ins", withCargo);
+        QVERIFY(withCargo > 0);
+    }
+
+    void twoOfFiveFramesOfAStoryMove() {
+        Player player = running();
+        QVERIFY(movingShareOf(player, scale(4)) >= 0.4);
+        QVERIFY(movingShareOf(player, leaderOff(player)) >= 0.4);
+        QVERIFY(movingShareOf(player, cluster::SaveSnapshot{}) >= 0.4);
+        QVERIFY(movingShareOf(player, cluster::RestoreSnapshot{1}) >= 0.4);
+    }
+
     void aPodIsBoundAndStartedOnlyWhenItsCargoHasArrived() {
         Player player = running();
         const std::vector<Seen> all = leadInsOf(player, scale(4), 30);
@@ -68,12 +175,7 @@ private Q_SLOTS:
 
     void nobodyLeadsUntilTheVotesHaveArrived() {
         Player player = running();
-        const auto picture = player.moment()->frame.picture;
-        const std::string leader =
-            picture->machines[picture->processes[std::size_t(picture->etcdLeader)].machine]
-                .spec.name;
-
-        const std::vector<Seen> all = leadInsOf(player, cluster::PowerOff{leader}, 25);
+        const std::vector<Seen> all = leadInsOf(player, leaderOff(player), 25);
         QVERIFY(carries(all, diagram::Cargo::Kind::Question) &&
                 carries(all, diagram::Cargo::Kind::Vote));
         for (const Seen& seen : all)
@@ -87,19 +189,6 @@ private Q_SLOTS:
         QVERIFY(carries(all, diagram::Cargo::Kind::Record));
         for (const Seen& seen : all) QVERIFY(seen.frame.picture->snapshots.empty());
         QCOMPARE(player.moment()->frame.picture->snapshots.size(), 1U);
-    }
-
-    void scrubbingGivesTheCargoThatPlayingGave() {
-        Player player = running();
-        const std::vector<Seen> all = leadInsOf(player, scale(5), 25);
-        QVERIFY(all.size() > 50);
-
-        for (const Seen& played : all) {
-            player.scrub(played.frame.movieMs);
-            const Seen scrubbed = seenIn(player);
-            QVERIFY(scrubbed.frame.picture->now == played.frame.picture->now);
-            QVERIFY(scrubbed.cargo == played.cargo);
-        }
     }
 };
 

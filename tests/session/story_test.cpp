@@ -402,7 +402,7 @@ private Q_SLOTS:
         app::Player player = running();
         act(player, scale(6));
         player.play();
-        while (!player.moment()->frame.step || player.moment()->frame.leadsIn) player.tick(10);
+        while (!player.moment()->frame.step || player.moment()->frame.leadsIn()) player.tick(10);
         act(player, cluster::PowerOff{player.moment()->frame.picture->controllerManagerHolder});
 
         begins(concluded(player, 150), "The cluster works without control-plane-");

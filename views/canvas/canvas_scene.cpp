@@ -133,7 +133,9 @@ void CanvasScene::takePose() {
     static const diagram::MovieMap still;
     static const std::vector<cluster::Beat> noBeats;
     static const std::vector<cluster::Transit> noTransits;
-    const bool showsMessages = frame_.messages && layout_.as<diagram::ControlPlaneLayout>();
+    const bool hasCauses = frame_.teaches && !frame_.lead;
+    const bool showsMessages =
+        (frame_.messages || hasCauses) && layout_.as<diagram::ControlPlaneLayout>();
     pose_ = diagram::poseAt(
         {.picture = picture(),
          .layout = layout_,
@@ -149,7 +151,8 @@ void CanvasScene::takePose() {
          .oneMover = !frame_.focus.isEmpty(),
          .step = frame_.step.get(),
          .lead = frame_.lead,
-         .pulses = look_.controls && !frame_.messages});
+         .pulses = (look_.controls || frame_.isOfVideo) && !frame_.messages,
+         .routine = frame_.messages});
 }
 
 diagram::Room CanvasScene::room() const {

@@ -75,7 +75,8 @@ struct Frame {
     double speed = 1;           // above 4 hops are straight, above 8 only states change
     bool reducedMotion = false; // moves become fades
     bool settled = false;       // time stands still: what fades in or flashes is seen as it will be
-    bool messages = true;       // Without them, only the arrow of the step is drawn.
+    bool messages = true;       // Without them, a lesson still shows those that cause its steps.
+    bool isOfVideo = false;     // Other exports have no pulses, which would bloat a GIF.
     bool teaches = false;       // `focus` is what a lesson speaks of.
     bool asks = false;      // a lesson asks a question: the picture does not give the answer away
     bool hidesPods = false; // The question is about their state.

@@ -125,11 +125,6 @@ Fitting FrameBuilder::fitting() const {
     return bottom_ > lowest() + 0.5 ? Fitting::TooHigh : std::min(above_, cards_);
 }
 
-Band FrameBuilder::bandAt(double y) const {
-    constexpr double mostOfRoom = 0.5;
-    return {left, y, width_, words, layout.fit.band, mostOfRoom * lowest()};
-}
-
 const CardContents& FrameBuilder::contents() const {
     return counted.once<CardContents>(
         [&] { return contentsOf(picture, workers_, options.order, layout.namePrefix); });

@@ -60,8 +60,6 @@ public:
 
     double width() const { return width_; }
     double centre() const { return left + width_ / 2; }
-    // Returns the space for a part that starts at `y`, above the network.
-    Band bandAt(double y) const;
     double lowest() const; // The y above which the workers must end; 0 without a room.
     // Returns the box of a network that reaches beyond the cards at both ends.
     Box across(double y, double height) const {

@@ -131,13 +131,43 @@ void addCopies(double part, const story::Step& step, const cluster::Picture& pic
     }
 }
 
+// Inside etcd, a write goes from the leader to each other member.
+void addReplication(double part, const cluster::Picture& picture, const Layout& layout,
+                    LeadIn& out) {
+    constexpr double lostAt = 0.5;
+    if (picture.etcdLeader < 0 || part == 0) return;
+
+    const auto machineOf = [&](const cluster::ProcessPicture& member) -> const auto& {
+        return picture.machines[member.machine];
+    };
+    const auto shapeOf = [&](const cluster::ProcessPicture& member) {
+        const api::ObjectId id{"etcd", {}, machineOf(member).spec.name};
+        return member.kind == cluster::ProcessKind::Etcd
+                   ? base::findBy(layout.shapes.shapes, &DrawnShape::object, id)
+                   : nullptr;
+    };
+    const cluster::ProcessPicture& leader = picture.processes[std::size_t(picture.etcdLeader)];
+    const DrawnShape* from = shapeOf(leader);
+    for (const cluster::ProcessPicture& member : picture.processes) {
+        const DrawnShape* to = shapeOf(member);
+        if (!from || !to || to == from) continue;
+
+        const bool hears =
+            member.works() && picture.health.linked(machineOf(leader).id, machineOf(member).id);
+        const double along = hopEasing(hears ? part : std::min(part, lostAt));
+        out.cargo.push_back({Cargo::Kind::Label,
+                             between(from->box.centre(), to->box.centre(), along),
+                             hears ? 0 : partBetween(part, lostAt, lostAt + 0.2)});
+    }
+}
+
 } // namespace
 
-double leadInMs(const story::Step& step) {
+double leadInMs(const story::Step& step, int captionCharacters) {
     constexpr double least = 1100, most = 2700, ofAction = 1500, forWeighing = 1400;
     if (step.ways.empty()) return 0;
 
-    const double reading = MovieMap::readingMs(story::readingLength(step));
+    const double reading = MovieMap::readingMs(captionCharacters);
     double ms = std::clamp(reading / 2, least, most);
     // Whoever has just clicked waits for the answer.
     if (step.actor.process == cluster::ProcessKind::Client && !copiesRecords(step))
@@ -154,6 +184,9 @@ LeadIn leadInAt(double part, const story::Step& step, const cluster::Picture& pi
     LeadIn out{{}, {}, weighs ? partBetween(part, captionFirst / 2, weighing) : 1};
     arrow.drawn = partOfRoad(travelled, arrow.rests);
     arrow.confirmations.clear();
+
+    const bool writes = !step.record.empty() && !step.missing;
+    if (layout.as<StoreLayout>() && writes) addReplication(travelled, picture, layout, out);
 
     const auto* plane = layout.as<ControlPlaneLayout>();
     if (!plane || step.ways.empty()) return out;

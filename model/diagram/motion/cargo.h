@@ -32,7 +32,7 @@ struct LeadIn {
 };
 
 // Returns 0 for a step without an arrow. It is shorter than the time that the caption is read.
-double leadInMs(const story::Step& step);
+double leadInMs(const story::Step& step, int captionCharacters);
 
 // `part` runs from 0 to 1. It also sets how much of the arrow is drawn, as the cargo's trail.
 LeadIn leadInAt(double part, const story::Step& step, const cluster::Picture& picture,

@@ -101,13 +101,11 @@ void Director::watch(const cluster::Beat& beat, double shown) {
         film.interrupts = step && before && before->action->seq > teller_.story()->action->seq &&
                           !told_.empty() && beat.at - told_.back().beat.at > sim::seconds(1);
         film.brisk = !step;
-        film.leadsAt = momentBefore(beat);
-        // A snapshot takes no time, so there is no earlier moment. Its lead-in leaves it out
-        // instead.
-        if (step && (film.leadsAt < beat.at || beat.kind == cluster::BeatKind::SnapshotSaved))
-            film.leadMs = leadInMs(*teller_.story()->steps.back());
     }
-    if (beat.kind == cluster::BeatKind::Acted) lastAction_ = beat.at;
+    const bool cueTellsBeat = cue && (cue->event == 0 || cue->event == beat.seq);
+    if (step || (cueTellsBeat && news == story::Teller::News::Step)) addLeadIn(film, beat);
+
+    if (beat.kind == cluster::BeatKind::Acted) lastFixed_ = beat.at;
     const double leadsFrom = film_.add(film, shown);
     if (step || cue) tell(beat, cue, leadsFrom);
     if (!scripted) return;
@@ -140,16 +138,20 @@ void Director::endScript(cluster::RecordSeq at) {
     teller_.endStories();
 }
 
-// etcd has a write some milliseconds before the beat that tells of it. What was told or done
-// earlier must stay in the picture.
-sim::Time Director::momentBefore(const cluster::Beat& beat) const {
+// etcd has a write some milliseconds before the beat that tells of it. A snapshot takes no time, so
+// there is no earlier moment, and its lead-in leaves it out of the picture instead.
+void Director::addLeadIn(FilmBeat& film, const cluster::Beat& beat) const {
     constexpr sim::Duration oneWrite = sim::milliseconds(50);
-    const sim::Time earliest =
-        std::max({film_.begin(), lastAction_, told_.empty() ? sim::Time{} : told_.back().beat.at});
-    return beat.at - earliest > oneWrite ? beat.at - oneWrite : earliest;
+    const sim::Time earliest = std::max(film_.begin(), lastFixed_);
+    film.leadsAt = beat.at - earliest > oneWrite ? beat.at - oneWrite : earliest;
+    if (film.leadsAt == beat.at && beat.kind != cluster::BeatKind::SnapshotSaved) return;
+
+    film.leadMs = leadInMs(*teller_.story()->steps.back(), film.captionCharacters);
+    if (film.leadMs > 0) film.hops.clear(); // The cargo stands for them.
 }
 
 void Director::tell(const cluster::Beat& beat, const Cue* cue, double leadsFrom) {
+    lastFixed_ = beat.at;
     told_.push_back({.movie = film_.movieOf(beat.seq).value_or(film_.end()),
                      .beat = beat,
                      .cue = cue ? static_cast<int>(cue - script_.data()) : -1,
@@ -187,7 +189,7 @@ void Director::cutAfter(double movie) {
     while (!tellers_.empty() && !isBeforeCut(tellers_.back())) tellers_.pop_back();
     teller_ = tellers_.empty() ? firstTeller_ : *tellers_.back().teller;
     lastBeat_ = last;
-    lastAction_ = std::min(lastAction_, cut);
+    lastFixed_ = std::min(lastFixed_, cut);
 }
 
 void Director::keepLastCaption() {

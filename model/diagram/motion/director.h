@@ -73,6 +73,10 @@ public:
         // yet.
         std::optional<cluster::Beat> decision = {};
 
+        // Returns the part of its lead-in that has passed. It must have one.
+        double leadAt(double now) const {
+            return std::min(1.0, (now - leadsFrom) / (movie - leadsFrom));
+        }
         double readUntil() const; // Returns when a step has been read, in movie time.
     };
     // The last that was told by then, and the one after it. Each may be null.
@@ -98,7 +102,7 @@ private:
     const story::Teller* tellerAt(double movie) const;
     const Cue* cueAt(cluster::RecordSeq seq) const;
     void tell(const cluster::Beat& beat, const Cue* cue, double leadsFrom);
-    sim::Time momentBefore(const cluster::Beat& beat) const;
+    void addLeadIn(FilmBeat& film, const cluster::Beat& beat) const;
 
     MovieMap film_;
     Waits waits_;
@@ -110,7 +114,7 @@ private:
     story::Teller firstTeller_; // Before any beat.
     story::Teller teller_;
     cluster::RecordSeq lastBeat_ = 0;
-    sim::Time lastAction_;
+    sim::Time lastFixed_; // Of the last action or caption. No lead-in shows an earlier picture.
     std::deque<KeptTeller> tellers_; // Sorted by `from`.
     std::vector<Cue> script_;
     Told event_;                        // The beat and the step of a cue that is still to come.

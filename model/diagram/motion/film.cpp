@@ -172,6 +172,7 @@ std::optional<double> MovieMap::addAfterLeadIn(const FilmBeat& beat, double show
     FilmBeat start = beat;
     start.seq = 0;
     start.leadMs = 0;
+    start.holds = false;
     start.at = beat.leadsAt;
 
     std::vector<Knot> moved;
@@ -191,6 +192,7 @@ std::optional<double> MovieMap::addAfterLeadIn(const FilmBeat& beat, double show
     for (auto each = moved.rbegin(); each != moved.rend(); ++each)
         knots_.push_back({each->at, arrives, each->seq});
     knots_.push_back({beat.at, arrives, beat.seq});
+    if (beat.holds) knots_.push_back({beat.at, arrives + flashMs + 1, 0});
 
     captionUntil_ = std::max(captionUntil_, arrives + leastRestMs);
     fixed_ = knots_.size();

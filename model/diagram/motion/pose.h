@@ -41,6 +41,7 @@ struct PoseInput {
     // The part of its lead-in that has passed. It stays at 1 afterwards, and is empty without one.
     std::optional<double> lead = {};
     bool pulses = true;
+    bool routine = true; // Heartbeats and health checks are drawn one by one, or counted.
 };
 
 struct Token {

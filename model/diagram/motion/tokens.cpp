@@ -103,6 +103,8 @@ public:
         auto t = std::lower_bound(m_.transits.begin(), m_.transits.end(), since - longestOnItsWay,
                                   [](const Transit& x, sim::Time at) { return x.sent < at; });
         for (; t != m_.transits.end(); ++t) {
+            if (t->routine && !m_.routine) continue;
+
             const Flight flight = flightOf(m_.film, *t);
             if (flight.begin > m_.movie) {
                 if (m_.film.movieAt(t->sent) > m_.movie) break;

@@ -43,31 +43,6 @@ private Q_SLOTS:
         });
     }
 
-    void schedulingFailoverAndRecovery() {
-        openShop();
-        present();
-        stage_.act(cluster::ScaleObject{.name = "web", .replicas = 5});
-        stage_.wait(30);
-        goToStep(story::Milestone::Scheduled);
-        shoot("scheduling");
-
-        stage_.wait(30);
-        stage_.act(cluster::SaveSnapshot{});
-        stage_.wait(5);
-        stage_.act(cluster::DeleteObject{.kind = "Deployment", .name = "cart", .graceSeconds = {}});
-        stage_.wait(60);
-        stage_.act(cluster::RestoreSnapshot{1});
-        stage_.wait(60);
-        goToStep(story::Milestone::Rebuilt);
-        shoot("recovery");
-
-        stage_.wait(120);
-        stage_.act(cluster::PowerOff{etcdLeader()});
-        stage_.wait(30);
-        goToStep(story::Milestone::Leader);
-        shoot("failover");
-    }
-
     void aStoryInTheViews() {
         openShop();
         stage_.act(cluster::ScaleObject{.name = "api", .replicas = 5});

@@ -60,9 +60,12 @@ void drawShapeLines(Drawing& d, const Item& item) {
     const double words = item.scene().layout().fit.words;
     for (diagram::DrawnLine line : item.scene().layout().shapes.lines) {
         const double part = item.scene().pose().arrow.drawn;
-        if (line.kind == diagram::DrawnLine::Kind::Packet && part < 1)
-            line.road = line.road.upTo(part);
+        const bool travels = line.kind == diagram::DrawnLine::Kind::Packet && part < 1;
+        if (travels) line.road = line.road.upTo(part);
+
         drawListedLine(d, line, colourOfHue(item.scene(), line.hue), words);
+        if (travels && part > 0 && !line.road.points.empty())
+            d.dot(toQt(line.road.points.back()), words / 2, d(Tone::Panel), d(Tone::Ink), 3);
     }
 
     if (!frame.film || frame.reducedMotion) return;

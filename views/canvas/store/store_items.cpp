@@ -5,6 +5,7 @@ namespace maqueta::views {
 
 void addView(SceneItems& items, const diagram::StoreLayout&) {
     addMachines(items, items.scene.layout().workers);
+    addArrow(items);
 }
 
 } // namespace maqueta::views
