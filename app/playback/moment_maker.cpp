@@ -86,14 +86,13 @@ const diagram::Director::Told* MomentMaker::addLeadIn(Moment& moment,
     return told;
 }
 
-// An answer keeps its caption while the step that shows it leads in.
 const diagram::Director::Told*
 MomentMaker::addLeadInOfLesson(views::Frame& frame, const diagram::Director::Told* told) const {
     const diagram::Director::Told* leading = lookahead_.director().leadingAt(movie_);
-    if (leading && leading->step && !lesson_->asks()) {
+    if (leading && leading->step) {
         told = leading;
         frame.step = told->step;
-        if (!lesson_->showsAnswer()) frame.caption = captionOf(told);
+        frame.caption = captionOf(told);
         frame.focus = lesson_->focus(told, movie_);
     }
 

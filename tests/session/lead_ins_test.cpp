@@ -69,28 +69,27 @@ class LeadInsTest : public tests::PlayerStage {
                     .spec.name};
     }
 
-    // Returns the share of the frames of its story in which the drawing differs from the one
-    // before.
-    static double movingShareOf(Player& player, const cluster::Intervention& what) {
-        constexpr int tickMs = 100, mostTicks = 1200;
+    // Returns the share of the frames, up to the next conclusion, in which a cargo moves or a
+    // transition runs.
+    static double movingShareOf(Player& player) {
+        constexpr int tickMs = 100, leastTicks = 20, mostTicks = 1200;
         views::CanvasScene scene;
-        scene.setLook({.controls = false}); // It has no pulses.
         views::Transition transition;
-        views::DrawnParts before;
-        if (!player.actions().act(what, player.displayed()).ok) return 0;
+        std::vector<diagram::Point> before;
 
         int moving = 0, ticks = 0;
         for (player.play(); ticks < mostTicks; ++ticks) {
             player.tick(tickMs);
-            const views::Frame frame = player.moment()->frame;
-            if (!frame.step && frame.caption.outcome == story::Outcome::Met) break;
+            const Seen seen = seenIn(player);
+            if (ticks >= leastTicks && !seen.frame.step &&
+                seen.frame.caption.outcome != story::Outcome::Open)
+                break;
 
-            scene.setFrame(frame);
-            const views::DrawnParts now = transition.follow(
-                *scene.drawing(scene.sceneRect()), ticks * tickMs, views::Transition::Mode::Moves);
-            moving += !std::ranges::equal(before, now, {}, &views::DrawnPart::primitives,
-                                          &views::DrawnPart::primitives);
-            before = now;
+            scene.setFrame(seen.frame);
+            using enum views::Transition::Mode;
+            transition.follow(*scene.drawing(scene.sceneRect()), ticks * tickMs,
+                              ticks == 0 ? Cuts : Moves);
+            moving += std::exchange(before, seen.cargo) != seen.cargo || transition.isRunning();
         }
         qInfo("%d of %d frames move", moving, ticks);
         return double(moving) / ticks;
@@ -148,10 +147,14 @@ private Q_SLOTS:
 
     void twoOfFiveFramesOfAStoryMove() {
         Player player = running();
-        QVERIFY(movingShareOf(player, scale(4)) >= 0.4);
-        QVERIFY(movingShareOf(player, leaderOff(player)) >= 0.4);
-        QVERIFY(movingShareOf(player, cluster::SaveSnapshot{}) >= 0.4);
-        QVERIFY(movingShareOf(player, cluster::RestoreSnapshot{1}) >= 0.4);
+        QVERIFY(movingShareOf(player) < 0.1);
+
+        const std::vector<cluster::Intervention> actions{
+            scale(4), leaderOff(player), cluster::SaveSnapshot{}, cluster::RestoreSnapshot{1}};
+        for (const cluster::Intervention& action : actions) {
+            QVERIFY(player.actions().act(action, player.displayed()).ok);
+            QVERIFY(movingShareOf(player) >= 0.4);
+        }
     }
 
     void aPodIsBoundAndStartedOnlyWhenItsCargoHasArrived() {

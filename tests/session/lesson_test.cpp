@@ -133,7 +133,7 @@ private Q_SLOTS:
                 [&] { QVERIFY(!m.frame.focus.isEmpty()); }();
                 qInfo("%6.1f s  %s", m.frame.movieMs / 1000, now.bold.en.c_str());
             }
-            return QTest::currentTestFailed() || caption.beat == count;
+            return QTest::currentTestFailed() || (caption.beat == count && !m.frame.leadsIn());
         });
         QVERIFY(whole > 0);
         QVERIFY(player.moment()->lesson.finished);

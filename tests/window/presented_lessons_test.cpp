@@ -32,7 +32,9 @@ class PresentedLessonsTest : public tests::WordChecks {
             QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         window.captionStrip()->grab();
     }
-    void check(const app::Moment& moment) {
+    void check(app::Moment moment) {
+        // A cargo passes over words on its way, so all but the cargo is judged.
+        moment.frame.reducedMotion = moment.frame.leadsIn();
         present(moment);
         checkPanels();
         // The first lessons have up to three workers, and some show a single card.

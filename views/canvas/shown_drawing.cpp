@@ -90,10 +90,8 @@ void ShownDrawing::refresh() {
     if (boxes.size() > mostBoxes)
         boxes = {std::reduce(boxes.begin(), boxes.end(), QRectF(), std::bit_or())};
 
-    // All of the view would be drawn once more, so one row is left out.
-    const QRect most = surface.rect().adjusted(0, 0, 0, -1);
     for (const QRectF& box : std::as_const(boxes))
-        surface.update(toView_.mapRect(box).toAlignedRect().adjusted(-3, -3, 3, 3) & most);
+        surface.update(toView_.mapRect(box).toAlignedRect().adjusted(-3, -3, 3, 3));
 }
 
 // Whoever changes more than the frame asks for all of the view.

@@ -284,6 +284,18 @@ private:
 
 } // namespace
 
+// Without a stock, each drawing has symbols of its own.
+bool Primitive::operator==(const Primitive& other) const {
+    if (at != other.at || scale != other.scale || opacity != other.opacity ||
+        motion != other.motion)
+        return false;
+    if (what == other.what) return true;
+
+    const auto* mine = std::get_if<std::shared_ptr<const Symbol>>(&what);
+    const auto* others = std::get_if<std::shared_ptr<const Symbol>>(&other.what);
+    return mine && others && (*mine)->inside == (*others)->inside;
+}
+
 QRectF Primitive::bounds() const {
     QRectF own;
     if (const auto* text = std::get_if<Text>(&what)) {

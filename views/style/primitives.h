@@ -85,7 +85,7 @@ struct Primitive {
     enum class Motion : quint8 { Rests, Glides, Changes } motion = Motion::Rests;
 
     QRectF bounds() const; // Of all that it paints.
-    bool operator==(const Primitive&) const = default;
+    bool operator==(const Primitive& other) const;
 };
 using Primitives = std::vector<Primitive>;
 

@@ -30,7 +30,8 @@ std::vector<diagram::Director::Cue> LessonShow::cues() const {
     const lessons::Performance& p = performance_;
     std::vector<diagram::Director::Cue> cues{{p.introSeq, lettersOf(p.introBold, p.introRest)}};
     for (const lessons::PerformedBeat& beat : p.beats)
-        cues.push_back({beat.shownSeq, lettersOf(beat.bold, beat.rest), beat.seq});
+        cues.push_back(
+            {beat.shownSeq, lettersOf(beat.bold, beat.rest), beat.seq, beat.question.has_value()});
     return cues;
 }
 

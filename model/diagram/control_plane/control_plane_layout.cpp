@@ -177,7 +177,8 @@ private:
         if (frame_.options.told.reports)
             openReportedState(right + std::min(more, right), taken, waiting.all > 0);
         out_.tray.held = frame_.options.told.heldPod;
-        out_.rail = {row.right(), topRow, right, head};
+        const double moreForRail = std::min(more, railWidth() - right);
+        out_.rail = {row.right() - moreForRail, topRow, right + moreForRail, head};
         if (frame_.options.onPaper && !folded()) addUpperRecords(cards, row, head);
 
         const double gap = 1.3 * words + (folded() ? 16 : 24);

@@ -51,16 +51,23 @@ void addElection(double part, const story::Step& step, const cluster::Picture& p
 
     Ballot& ballot =
         out.ballot.emplace(Ballot{Router(picture, layout).chipOf(*winner), 1, picture.etcdQuorum});
+    double leaves = 0; // One question after another, so that they do not cover each other.
     for (const cluster::ProcessPicture& member : picture.processes) {
         if (member.kind != winner->kind || &member == winner || part >= answered) continue;
+
+        const double begins = std::exchange(leaves, (leaves + asked) / 2);
 
         const bool hears =
             member.works() && picture.health.linked(picture.machines[winner->machine].id,
                                                     picture.machines[member.machine].id);
         const Road road = roadBetween(*winner, member, picture, layout);
-        if (road.points.empty() || (hears && part >= asked)) continue;
-        out.cargo.push_back({Cargo::Kind::Question, road.at(hopEasing(partBetween(part, 0, asked))),
-                             partBetween(part, asked, answered)});
+        const double ends = std::min(asked, begins + asked / 2);
+        if (road.points.empty() || part < begins ||
+            part >= (hears ? ends : ends + answered - asked))
+            continue;
+        out.cargo.push_back({Cargo::Kind::Question,
+                             road.at(hopEasing(partBetween(part, begins, ends))),
+                             partBetween(part, ends, ends + answered - asked)});
     }
 
     arrow.drawn = 0;
@@ -92,6 +99,14 @@ void carryPod(double part, const story::Step& step, const cluster::Picture& pict
     out.cargo = {{Cargo::Kind::Pod, at}};
 }
 
+// Returns about where a record will stand that has no card yet.
+Point placeOfRecord(std::size_t index, const RecordBand& band) {
+    if (index < band.cards.size()) return band.cards[index].box.centre();
+
+    const Box& last = band.cards.empty() ? band.title : band.cards.back().box;
+    return {std::min(last.right() + last.w / 2, band.box.right() - last.w / 2), last.centre().y};
+}
+
 // A copy of each record flies into its row of the snapshot. A restore sends them back.
 void addCopies(double part, const story::Step& step, const cluster::Picture& picture,
                const ControlPlaneLayout& plane, LeadIn& out) {
@@ -110,6 +125,7 @@ void addCopies(double part, const story::Step& step, const cluster::Picture& pic
     copies.resize(std::min(copies.size(), mostCopies));
 
     const Box& photo = plane.photoPlace;
+    if (!restores) out.comingSnapshot = photo;
     for (std::size_t i = 0; i < copies.size(); ++i) {
         const double share = double(i) / double(std::max<std::size_t>(copies.size() - 1, 1));
         const double begins = captionFirst + (1 - flight - captionFirst) * share;
@@ -117,7 +133,7 @@ void addCopies(double part, const story::Step& step, const cluster::Picture& pic
 
         const RecordCard* card =
             base::findBy(plane.records.cards, &RecordCard::workload, copies[i]);
-        const Point record = card ? card->box.centre() : plane.tray.box.centre();
+        const Point record = card ? card->box.centre() : placeOfRecord(i, plane.records);
         const Point row{photo.centre().x, photo.y + photo.h * (0.25 + 0.55 * share)};
         const double flown = inOutCubic(partBetween(part, begins, begins + flight)),
                      along = restores ? 1 - flown : flown;
@@ -181,7 +197,9 @@ LeadIn leadInAt(double part, const story::Step& step, const cluster::Picture& pi
                 const Layout& layout, Arrow& arrow) {
     const bool weighs = step.milestone == Milestone::Scheduled;
     const double travelled = partBetween(part, weighs ? weighing : captionFirst, 1);
-    LeadIn out{{}, {}, weighs ? partBetween(part, captionFirst / 2, weighing) : 1};
+    LeadIn out{.cargo = {},
+               .ballot = {},
+               .weighed = weighs ? partBetween(part, captionFirst / 2, weighing) : 1};
     arrow.drawn = partOfRoad(travelled, arrow.rests);
     arrow.confirmations.clear();
 

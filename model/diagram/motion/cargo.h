@@ -28,7 +28,8 @@ struct Ballot {
 struct LeadIn {
     std::vector<Cargo> cargo;
     std::optional<Ballot> ballot;
-    double weighed = 1; // The part of the workers that the Scheduler has looked at.
+    Box comingSnapshot = {}; // It is open for the copies.
+    double weighed = 1;      // The part of the workers that the Scheduler has looked at.
 };
 
 // Returns 0 for a step without an arrow. It is shorter than the time that the caption is read.

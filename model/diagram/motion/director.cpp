@@ -102,7 +102,7 @@ void Director::watch(const cluster::Beat& beat, double shown) {
                           !told_.empty() && beat.at - told_.back().beat.at > sim::seconds(1);
         film.brisk = !step;
     }
-    const bool cueTellsBeat = cue && (cue->event == 0 || cue->event == beat.seq);
+    const bool cueTellsBeat = cue && !cue->isAnswer && (cue->event == 0 || cue->event == beat.seq);
     if (step || (cueTellsBeat && news == story::Teller::News::Step)) addLeadIn(film, beat);
 
     if (beat.kind == cluster::BeatKind::Acted) lastFixed_ = beat.at;

@@ -49,6 +49,7 @@ public:
         cluster::RecordSeq seq = 0;   // of a beat or of a message
         int characters = 0;           // of its sentence
         cluster::RecordSeq event = 0; // The record that it tells of, which may be an earlier one.
+        bool isAnswer = false;        // It is seen before its sentence, so it has no lead-in.
     };
     void setScript(std::vector<Cue> cues); // by seq
     // Nothing more is told of what the script has done.

@@ -97,6 +97,7 @@ void drawRail(Drawing& d, const Item& item) {
         ways = {CanvasText::tr("two believe they lead · term %1 does").arg(picture.etcdTerm),
                 CanvasText::tr("two crowns · term %1 leads").arg(picture.etcdTerm),
                 CanvasText::tr("two crowns")};
+    ways << CanvasText::tr("%1 of %2").arg(electing ? votes : int(running)).arg(members);
     if (item.scene().frame().asks)
         ways = {members == 1 ? CanvasText::tr("1 member")
                              : CanvasText::tr("%1 members").arg(members)};

@@ -98,7 +98,9 @@ void drawTray(Drawing& d, const Item& item) {
     } else {
         drawTrayAsRecord(d, item, record);
     }
-    drawTrayLabels(d, item, record.isEmpty());
+    // As the goal of a cargo, or once its pod has set off, it stays without words.
+    const bool isOnlyStop = step && (empty || step->milestone == story::Milestone::Started);
+    drawTrayLabels(d, item, record.isEmpty() && !isOnlyStop);
 }
 
 } // namespace

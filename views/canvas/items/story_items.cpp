@@ -47,8 +47,7 @@ void drawArrow(Drawing& d, const Item& item) {
 
 void drawArrowLabel(Drawing& d, const Item& item) {
     const diagram::Arrow& arrow = item.scene().pose().arrow;
-    if (arrow.roads.empty() || arrow.drawn < (item.scene().pose().leadIn.cargo.empty() ? 0.5 : 2))
-        return;
+    if (arrow.roads.empty() || arrow.drawn < 0.5 || item.scene().frame().leadsIn()) return;
     const story::Step& step = *item.scene().frame().step;
     const QString text = sentenceText(step.label);
     if (text.isEmpty()) return;
@@ -120,6 +119,9 @@ void drawOneCargo(Drawing& d, const CanvasScene& scene, const diagram::Cargo& ca
 
 void drawCargo(Drawing& d, const Item& item) {
     const diagram::LeadIn& leadIn = item.scene().pose().leadIn;
+    if (!leadIn.comingSnapshot.empty())
+        d.box(toQt(leadIn.comingSnapshot), 6, d(Tone::Panel), d(Tone::Ink), d.look().stroke(1.6),
+              Qt::CustomDashLine);
     if (const auto& ballot = leadIn.ballot) {
         const double px = d.look().px(12);
         const bool hasTwoLines = ballot->chip.h > 2 * px + 12;
