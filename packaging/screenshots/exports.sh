@@ -105,7 +105,7 @@ npm_add . mermaid@11.12.0 >/dev/null
 } >mermaid.html
 browse mermaid "file://$PWD/mermaid.html" 1200,900
 
-echo '{"at": "90s", "act": "scale", "name": "web", "replicas": 4}' >scheduling.jsonl
+echo '{"at": "90s", "act": "scale", "name": "web", "replicas": 5}' >scheduling.jsonl
 printf '%s\n' '{"at": "60s", "act": "save-snapshot"}' \
     '{"at": "70s", "act": "delete", "kind": "Deployment", "name": "web"}' \
     '{"at": "120s", "act": "restore-snapshot"}' >recovery.jsonl

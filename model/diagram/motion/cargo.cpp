@@ -186,8 +186,8 @@ double leadInMs(const story::Step& step, int captionCharacters) {
     const double reading = MovieMap::readingMs(captionCharacters);
     double ms = std::clamp(reading / 2, least, most);
     // Whoever has just clicked waits for the answer.
-    if (step.actor.process == cluster::ProcessKind::Client && !copiesRecords(step))
-        ms = std::min(ms, ofAction);
+    if (step.actor.process == cluster::ProcessKind::Client) ms = std::min(ms, ofAction);
+    if (copiesRecords(step)) ms = 2 * most; // They fly one after another.
     if (step.milestone == Milestone::Scheduled || step.milestone == Milestone::Leader)
         ms += forWeighing;
     return std::min(ms, reading - MovieMap::leastRestMs);
