@@ -103,6 +103,14 @@ MomentMaker::addLeadInOfLesson(views::Frame& frame, const diagram::Director::Tol
     return told;
 }
 
+// A step leads in within its own view.
+views::LessonState MomentMaker::lessonStateAt(const views::Frame& frame) const {
+    views::LessonState state = lesson_->state(playhead_.told());
+    if (frame.teaches && frame.leadsIn())
+        state.subject = lesson_->state(lookahead_.director().leadingAt(movie_)).subject;
+    return state;
+}
+
 // It is there when the copies of the records have arrived.
 void MomentMaker::leaveOutComingSnapshot(cluster::Picture& picture) const {
     const diagram::Director::Told* next = lookahead_.director().toldAfter(movie_);
@@ -266,9 +274,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
         out->unknownPast = history_.unknownPast();
         out->recorded = movie_ < playhead_.movieOfBegin();
     }
-    if (lesson_) out->lesson = lesson_->state(playhead_.told());
-    if (frame.teaches && frame.leadsIn())
-        out->lesson.subject = lesson_->state(lookahead_.director().leadingAt(movie_)).subject;
+    if (lesson_) out->lesson = lessonStateAt(frame);
     addStore(*out, *picture);
     if (run_.exercise_ && run_.exercise_->begun())
         out->exercise = run_.exercise_->state(history_, playhead_.rests());

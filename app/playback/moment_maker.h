@@ -48,6 +48,7 @@ private:
                                              const diagram::Director::Told* told) const;
     const diagram::Director::Told* addLeadInOfLesson(views::Frame& frame,
                                                      const diagram::Director::Told* told) const;
+    views::LessonState lessonStateAt(const views::Frame& frame) const;
     void leaveOutComingSnapshot(cluster::Picture& picture) const;
     void addRefusal(views::Frame& frame);
     void addComparison(Moment& moment, sim::Time trail);

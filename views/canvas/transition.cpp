@@ -177,6 +177,24 @@ void Transition::Track::aimAt(DrawnPart part, double ms, Mode mode) {
     to = std::move(part);
 }
 
+// What the last drawing lacks stays in its old place until it has shrunk.
+void Transition::addGoing(DrawnParts& shown, double ms, Mode mode) {
+    for (auto at = tracks_.begin(); at != tracks_.end();) {
+        Track& track = at->second;
+        if (track.seen != drawings_ && !std::exchange(track.goes, true)) {
+            track.began = mode != Mode::Cuts ? std::optional(ms) : std::nullopt;
+            track.onlyFades = mode == Mode::Fades;
+        }
+        if (track.goes) {
+            DrawnPart part = track.shownAt(ms);
+            if (track.began)
+                shown.insert(shown.begin() + std::ptrdiff_t(std::min(track.place, shown.size())),
+                             std::move(part));
+        }
+        at = track.goes && !track.began ? tracks_.erase(at) : std::next(at);
+    }
+}
+
 DrawnParts Transition::follow(DrawnParts drawing, double ms, Mode mode) {
     const bool eases = mode != Mode::Cuts && !tracks_.empty();
     DrawnParts shown;
@@ -200,21 +218,7 @@ DrawnParts Transition::follow(DrawnParts drawing, double ms, Mode mode) {
         shown.push_back(track.shownAt(ms));
     }
 
-    for (auto at = tracks_.begin(); at != tracks_.end();) {
-        Track& track = at->second;
-        if (track.seen != drawings_ && !std::exchange(track.goes, true)) {
-            track.began = eases ? std::optional(ms) : std::nullopt;
-            track.onlyFades = mode == Mode::Fades;
-        }
-        if (track.goes) {
-            DrawnPart part = track.shownAt(ms);
-            if (track.began)
-                shown.insert(shown.begin() + std::ptrdiff_t(std::min(track.place, shown.size())),
-                             std::move(part));
-        }
-        at = track.goes && !track.began ? tracks_.erase(at) : std::next(at);
-    }
-
+    addGoing(shown, ms, eases ? mode : Mode::Cuts);
     isRunning_ = std::ranges::any_of(
         tracks_, [](const auto& each) { return each.second.began.has_value(); });
     return shown;

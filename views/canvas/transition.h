@@ -46,6 +46,8 @@ private:
         void aimAt(DrawnPart part, double ms, Mode mode);
     };
 
+    void addGoing(DrawnParts& shown, double ms, Mode mode);
+
     std::map<QString, Track> tracks_;
     quint64 drawings_ = 0;
     bool isRunning_ = false;

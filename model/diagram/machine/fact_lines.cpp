@@ -10,7 +10,7 @@ namespace maqueta::diagram {
 namespace {
 
 // In small words.
-constexpr double betweenFacts = 0.45, aroundNews = 1, behindTaint = 0.45, leastMachineName = 5;
+constexpr double factGap = 0.45, aroundNews = 1, behindTaint = 0.45, leastMachineName = 5;
 
 class FactPlacer {
 public:
@@ -46,7 +46,7 @@ private:
         std::size_t row = 0;
     };
 
-    double gap() const { return betweenFacts * words_; }
+    double gap() const { return factGap * words_; }
 
     double widthOf(const PlacedFact& placed) const {
         const double px = sizes_.lettering.px(placed.size, sizes_.scale);
@@ -246,14 +246,13 @@ std::vector<PlacedFact> placeFacts(const MachineFacts& facts, std::span<const Fa
 // A longer name is shortened to what tells it from the others.
 double widthOfName(const MachineFacts& facts) {
     constexpr double longest = 12.5;
-    return std::min(longest, machineNameWidth(facts.front().ways.back(), 1)) + betweenFacts;
+    return std::min(longest, machineNameWidth(facts.front().ways.back(), 1)) + factGap;
 }
 
 double widthOfState(const MachineFacts& facts) {
     double width = 0;
     for (const MachineFact& fact : std::span(facts).subspan(1))
-        if (fact.isRequired)
-            width += labelWidth(fact.ways.back(), 1, Typeface::Bold) + betweenFacts;
+        if (fact.isRequired) width += labelWidth(fact.ways.back(), 1, Typeface::Bold) + factGap;
     return width;
 }
 

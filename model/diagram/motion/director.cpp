@@ -73,15 +73,20 @@ std::vector<Hop> Director::hopsTo(const cluster::Beat& beat) const {
     return hops;
 }
 
+void Director::notePods(const cluster::Beat& beat) {
+    if (beat.kind == cluster::BeatKind::PodDecided) decisions_.push_front(beat);
+    if (decisions_.size() > mostDecisions) decisions_.pop_back();
+    if (cast_->brings(beat)) replaceByCopy(cast_).see(beat);
+    if (cells_->changesWith(beat)) replaceByCopy(cells_).see(beat, *cast_);
+}
+
 void Director::watch(const cluster::Beat& beat, double shown) {
     FilmBeat film{.seq = beat.seq, .at = beat.at};
     // A wait belongs to the gap before the beat, even when the beat ends it.
     film.wait = waits_.inForce(film_.simulatedAt(std::max(shown, film_.fixedEnd())));
     waits_.see(beat);
-    if (beat.kind == cluster::BeatKind::PodDecided) decisions_.push_front(beat);
-    if (decisions_.size() > mostDecisions) decisions_.pop_back();
-    if (cast_->brings(beat)) replaceByCopy(cast_).see(beat);
-    if (cells_->changesWith(beat)) replaceByCopy(cells_).see(beat, *cast_);
+    notePods(beat);
+
     const std::shared_ptr<const story::Story> before = teller_.story();
     const story::Teller::News news = teller_.see(beat);
     lastBeat_ = beat.seq;

@@ -103,6 +103,7 @@ private:
     const story::Teller* tellerAt(double movie) const;
     const Cue* cueAt(cluster::RecordSeq seq) const;
     void tell(const cluster::Beat& beat, const Cue* cue, double leadsFrom);
+    void notePods(const cluster::Beat& beat);
     void addLeadIn(FilmBeat& film, const cluster::Beat& beat) const;
 
     MovieMap film_;

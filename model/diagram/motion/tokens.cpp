@@ -103,7 +103,7 @@ public:
         auto t = std::lower_bound(m_.transits.begin(), m_.transits.end(), since - longestOnItsWay,
                                   [](const Transit& x, sim::Time at) { return x.sent < at; });
         for (; t != m_.transits.end(); ++t) {
-            if (t->routine && !m_.routine) continue;
+            if (!isDrawn(*t)) continue;
 
             const Flight flight = flightOf(m_.film, *t);
             if (flight.begin > m_.movie) {
@@ -116,10 +116,7 @@ public:
                 continue;
             const Pair pair = ends(m_.layout, router_, *t);
             if (pair.first == UINT32_MAX) continue;
-            // A client that hangs up after its answer is not "nobody here".
-            if (t->kind == TransitKind::Reset && t->from.process() == t->origin.process() &&
-                router_.process(t->from.process())->kind == cluster::ProcessKind::Client)
-                continue;
+
             const auto [known, fresh] = hasRoad_.try_emplace(pair);
             if (fresh)
                 known->second =
@@ -173,6 +170,15 @@ public:
     }
 
 private:
+    bool isDrawn(const Transit& t) const {
+        if (t.routine && !m_.routine) return false;
+        if (t.kind != TransitKind::Reset || t.from.process() != t.origin.process()) return true;
+
+        // A client that hangs up after its answer is not "nobody here".
+        const cluster::ProcessPicture* sender = router_.process(t.from.process());
+        return sender && sender->kind != cluster::ProcessKind::Client;
+    }
+
     const PoseInput& m_;
     const Router& router_;
     std::map<Pair, bool> hasRoad_;

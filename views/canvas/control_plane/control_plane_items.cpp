@@ -36,23 +36,18 @@ bool isRailInFocus(const Item& item) {
            });
 }
 
-void drawRail(Drawing& d, const Item& item) {
-    const Look& look = d.look();
-    const cluster::Picture& picture = item.scene().picture();
-    const QRectF b = item.box;
-    const std::size_t running = votingMembersUp(picture);
-    int learners = 0;
+// Returns the most votes that a candidate has while etcd has no leader.
+int votesOfElection(const cluster::Picture& picture) {
     int votes = 0;
-    std::uint64_t staleTerm = 0; // of one that still believes that it leads
-    for (const auto& p : picture.processes) {
-        if (p.kind != cluster::ProcessKind::Etcd) continue;
-        learners += p.membership == cluster::Membership::Learner ? 1 : 0;
-        if (p.mistaken()) staleTerm = std::max(staleTerm, p.term);
+    for (const auto& p : picture.processes)
         if (p.running && (p.state == "StateCandidate" || p.state == "StatePreCandidate"))
             votes = std::max(votes, p.votes);
-    }
-    const bool electing = picture.etcdLeader < 0 && votes > 0;
-    // What counts comes first, up to the line that it has to reach: the quorum.
+    return picture.etcdLeader < 0 ? votes : 0;
+}
+
+// What counts comes first, up to the line that it has to reach: the quorum.
+QVector<MemberLamp> lampsOfMembers(const cluster::Picture& picture) {
+    const int votes = votesOfElection(picture);
     using Lamp = MemberLamp;
     QVector<Lamp> lamps;
     for (const auto& p : picture.processes) {
@@ -61,9 +56,24 @@ void drawRail(Drawing& d, const Item& item) {
         lamps.append(!p.running ? Lamp::Dark : lit ? Lamp::Lit : Lamp::Waiting);
     }
     std::sort(lamps.begin(), lamps.end());
-    if (electing)
-        for (int i = 0; i < std::min(votes, static_cast<int>(lamps.size())); ++i)
-            lamps[i] = Lamp::Voted;
+    for (int i = 0; i < std::min(votes, static_cast<int>(lamps.size())); ++i)
+        lamps[i] = Lamp::Voted;
+    return lamps;
+}
+
+// Returns the ways to say it, the longest first.
+QStringList stateOfEtcd(const cluster::Picture& picture) {
+    int learners = 0;
+    std::uint64_t staleTerm = 0; // of one that still believes that it leads
+    for (const auto& p : picture.processes) {
+        if (p.kind != cluster::ProcessKind::Etcd) continue;
+        learners += p.membership == cluster::Membership::Learner ? 1 : 0;
+        if (p.mistaken()) staleTerm = std::max(staleTerm, p.term);
+    }
+
+    const std::size_t running = votingMembersUp(picture);
+    const int votes = votesOfElection(picture);
+    const bool electing = votes > 0;
     const int quorum = static_cast<int>(picture.etcdQuorum);
     const int members = static_cast<int>(picture.etcdMembers);
     // Where words are large for the picture, only what is new.
@@ -98,9 +108,19 @@ void drawRail(Drawing& d, const Item& item) {
                 CanvasText::tr("two crowns · term %1 leads").arg(picture.etcdTerm),
                 CanvasText::tr("two crowns")};
     ways << CanvasText::tr("%1 of %2").arg(electing ? votes : int(running)).arg(members);
+    return ways;
+}
+
+void drawRail(Drawing& d, const Item& item) {
+    const Look& look = d.look();
+    const cluster::Picture& picture = item.scene().picture();
+    const QRectF b = item.box;
+    const QVector<MemberLamp> lamps = lampsOfMembers(picture);
+    QStringList ways = stateOfEtcd(picture);
     if (item.scene().frame().asks)
-        ways = {members == 1 ? CanvasText::tr("1 member")
-                             : CanvasText::tr("%1 members").arg(members)};
+        ways = {picture.etcdMembers == 1 ? CanvasText::tr("1 member")
+                                         : CanvasText::tr("%1 members").arg(picture.etcdMembers)};
+
     constexpr double apart = 18;
     const double x = b.x() + 20, textX = x + apart * static_cast<double>(lamps.size()) - 2;
     const Words words{.px = 12, .weight = medium, .ink = look(Tone::Ink)};
@@ -169,16 +189,15 @@ bool hasCrownOrKey(const cluster::ProcessPicture& process, const cluster::Pictur
     return process.leads || process.believes || holdsLease;
 }
 
-void drawChip(Drawing& d, const Item& item) {
-    using cluster::ProcessKind;
+void drawGroundOfChip(Drawing& d, const Item& item) {
     const Look& look = d.look();
-    const ProcessKind kind = item.part.process;
+    const cluster::ProcessKind kind = item.part.process;
     const cluster::ProcessPicture* process = processOfChip(item);
     const bool leads = process && process->leads;
     const QVector<Part>& focus = item.scene().frame().focus;
     const bool named = focus.contains(item.part) ||
                        focus.contains(Part{.kind = Part::Kind::Process, .process = kind});
-    const bool stores = kind == ProcessKind::Etcd, runs = process && process->running;
+    const bool stores = kind == cluster::ProcessKind::Etcd, runs = process && process->running;
     d.box(item.box, item.corner,
           look(item.acts()      ? Tone::Ink
                : stores && runs ? Tone::Record
@@ -190,11 +209,17 @@ void drawChip(Drawing& d, const Item& item) {
           look.stroke(named   ? 2.4
                       : leads ? 2
                               : 1));
+}
+
+QRectF roomForWordsOfChip(const Item& item) {
+    using cluster::ProcessKind;
+    const cluster::ProcessKind kind = item.part.process;
+    const cluster::ProcessPicture* process = processOfChip(item);
     QRectF b = item.box;
-    if (stores || kind == ProcessKind::ApiServer)
+    if (kind == ProcessKind::Etcd || kind == ProcessKind::ApiServer)
         b.setRight(b.right() - diagram::innerRoadRoom + 6);
     // The controllers' way into the API server leads through the rest of its chip.
-    if (kind == ProcessKind::ApiServer && runs &&
+    if (kind == ProcessKind::ApiServer && process && process->running &&
         !item.scene().layout().controlPlane(process->machine)->slim)
         b.setRight(item.scene()
                        .layout()
@@ -202,6 +227,41 @@ void drawChip(Drawing& d, const Item& item) {
                        ->chip(diagram::Chip::ControllerManager)
                        .right() -
                    diagram::innerRoadRoom + 6);
+    return b;
+}
+
+void drawJobOfChip(Drawing& d, const Item& item, QPointF at, double room) {
+    // The places of the votes have the second line.
+    if (item.scene().pose().leadIn.ballot && item.acts()) return;
+
+    const Look& look = d.look();
+    const cluster::ProcessKind kind = item.part.process;
+    const cluster::ProcessPicture* process = processOfChip(item);
+    const bool leads = process && process->leads;
+    const QString trouble = process ? processState(*process) : QString();
+    // Who leads is no news where there is only one.
+    const bool alone = std::ranges::count(item.scene().picture().processes, kind,
+                                          &cluster::ProcessPicture::kind) == 1;
+    QStringList says{trouble};
+    if (trouble.isEmpty())
+        says =
+            process && !alone ? QStringList{processRole(*process)} : QStringList{processJob(kind)};
+    if (process && alone && trouble.isEmpty()) says << processRole(*process);
+    const Words job{.px = 13,
+                    .weight = leads && !alone ? semiBold : regular,
+                    .ink = look(item.acts()       ? Tone::Panel
+                                : leads && !alone ? Tone::Ink
+                                                  : Tone::InkSoft)};
+    d.label(at, d.firstThatFits(says, job, room), job);
+}
+
+void drawChip(Drawing& d, const Item& item) {
+    drawGroundOfChip(d, item);
+
+    const Look& look = d.look();
+    const cluster::ProcessKind kind = item.part.process;
+    const cluster::ProcessPicture* process = processOfChip(item);
+    const QRectF b = roomForWordsOfChip(item);
     const bool twoLines = b.height() > 2 * look.px(12) + 12;
     const double nameY = b.y() + (twoLines ? 0.3 : 0.5) * b.height();
     // A process that is well needs no dot where its second line says what it does.
@@ -219,24 +279,9 @@ void drawChip(Drawing& d, const Item& item) {
     const double room = b.right() - (twoLines ? 4 : head) - x;
     while (name.px > 12 && !d.fits(processName(kind), name, room)) name.px -= 0.5;
     const double w = d.label({x, nameY}, d.firstThatFits(processNames(kind), name, room), name);
-    // Who leads is no news where there is only one.
-    const bool alone = std::ranges::count(item.scene().picture().processes, kind,
-                                          &cluster::ProcessPicture::kind) == 1;
-    QStringList says{trouble};
-    // The places of the votes have the second line.
-    if (const auto& ballot = item.scene().pose().leadIn.ballot; ballot && item.acts()) return;
-    if (trouble.isEmpty())
-        says =
-            process && !alone ? QStringList{processRole(*process)} : QStringList{processJob(kind)};
-    if (process && alone && trouble.isEmpty()) says << processRole(*process);
-    const Words job{.px = 13,
-                    .weight = leads && !alone ? semiBold : regular,
-                    .ink = look(item.acts()       ? Tone::Panel
-                                : leads && !alone ? Tone::Ink
-                                                  : Tone::InkSoft)};
     const QPointF at =
         twoLines ? QPointF(b.x() + 9, b.y() + 0.7 * b.height()) : QPointF(x + w + 8, nameY);
-    d.label(at, d.firstThatFits(says, job, b.right() - head - at.x()), job);
+    drawJobOfChip(d, item, at, b.right() - head - at.x());
 }
 
 QString spokenChip(const Item& item) {

@@ -98,6 +98,15 @@ void drawFact(Drawing& d, const Item& item, const diagram::PlacedFact& placed) {
     d.label(box.center(), toQString(placed.text), words);
 }
 
+// In etcd's view, what stands on a machine tells of its member and its pods.
+QStringList textsOnMachine(const Item& item) {
+    QStringList texts;
+    for (const diagram::DrawnShape& shape : item.scene().layout().shapes.shapes)
+        if (!shape.texts.empty() && item.box.contains(toQt(shape.box)))
+            texts << toQString(base::joined(shape.texts, " ", &diagram::DrawnText::text));
+    return texts;
+}
+
 } // namespace
 
 Item machineItem(const SceneItems& items, std::uint32_t machine, const diagram::Box& box) {
@@ -136,11 +145,7 @@ QString spokenMachine(const Item& item) {
     for (const diagram::Ring& ring : item.scene().pose().rings)
         if (&item.scene().picture().machines[ring.machine] == &m) facts << ringText(ring);
 
-    // In etcd's view, what stands on a machine tells of its member and its pods.
-    for (const diagram::DrawnShape& shape : item.scene().layout().shapes.shapes)
-        if (item.scene().layout().as<diagram::StoreLayout>() && !shape.texts.empty() &&
-            item.box.contains(toQt(shape.box)))
-            facts << toQString(base::joined(shape.texts, " ", &diagram::DrawnText::text));
+    if (item.scene().layout().as<diagram::StoreLayout>()) facts << textsOnMachine(item);
     return facts.join(", ");
 }
 
