@@ -42,6 +42,14 @@ bool copiesRecords(const story::Step& step) {
     return isSnapshot(step.ways.front().front()) || isSnapshot(step.ways.front().back());
 }
 
+bool writesRecord(const story::Step& step) {
+    using enum story::DiagramPart::Kind;
+    if (step.ways.empty() || step.missing) return false;
+
+    const story::DiagramPart::Kind end = step.ways.front().back().kind;
+    return end == Record || end == Records;
+}
+
 // The winner asks everybody, and then the votes come back, one after another.
 void addElection(double part, const story::Step& step, const cluster::Picture& picture,
                  const Layout& layout, Arrow& arrow, LeadIn& out) {
@@ -150,7 +158,7 @@ void addCopies(double part, const story::Step& step, const cluster::Picture& pic
 // Inside etcd, a write goes from the leader to each other member.
 void addReplication(double part, const cluster::Picture& picture, const Layout& layout,
                     LeadIn& out) {
-    constexpr double lostAt = 0.5;
+    constexpr double lostAt = 0.5, newestEntryAt = 0.75;
     if (picture.etcdLeader < 0 || part == 0) return;
 
     const auto machineOf = [&](const cluster::ProcessPicture& member) -> const auto& {
@@ -164,6 +172,8 @@ void addReplication(double part, const cluster::Picture& picture, const Layout& 
     };
     const cluster::ProcessPicture& leader = picture.processes[std::size_t(picture.etcdLeader)];
     const DrawnShape* from = shapeOf(leader);
+    const Box& body = layout.as<StoreLayout>()->body;
+    const double x = body.x + newestEntryAt * body.w;
     for (const cluster::ProcessPicture& member : picture.processes) {
         const DrawnShape* to = shapeOf(member);
         if (!from || !to || to == from) continue;
@@ -171,9 +181,10 @@ void addReplication(double part, const cluster::Picture& picture, const Layout& 
         const bool hears =
             member.works() && picture.health.linked(machineOf(leader).id, machineOf(member).id);
         const double along = hopEasing(hears ? part : std::min(part, lostAt));
-        out.cargo.push_back({Cargo::Kind::Label,
-                             between(from->box.centre(), to->box.centre(), along),
-                             hears ? 0 : partBetween(part, lostAt, lostAt + 0.2)});
+        out.cargo.push_back(
+            {Cargo::Kind::Label,
+             between(Point{x, from->box.centre().y}, Point{x, to->box.centre().y}, along),
+             hears ? 0 : partBetween(part, lostAt, lostAt + 0.2)});
     }
 }
 
@@ -203,8 +214,8 @@ LeadIn leadInAt(double part, const story::Step& step, const cluster::Picture& pi
     arrow.drawn = partOfRoad(travelled, arrow.rests);
     arrow.confirmations.clear();
 
-    const bool writes = !step.record.empty() && !step.missing;
-    if (layout.as<StoreLayout>() && writes) addReplication(travelled, picture, layout, out);
+    if (layout.as<StoreLayout>() && writesRecord(step))
+        addReplication(travelled, picture, layout, out);
 
     const auto* plane = layout.as<ControlPlaneLayout>();
     if (!plane || step.ways.empty()) return out;

@@ -151,6 +151,12 @@ void Director::addLeadIn(FilmBeat& film, const cluster::Beat& beat) const {
     film.leadsAt = beat.at - earliest > oneWrite ? beat.at - oneWrite : earliest;
     if (film.leadsAt == beat.at && beat.kind != cluster::BeatKind::SnapshotSaved) return;
 
+    // A lesson may have shown the Scheduler's verdicts already. It must not weigh them again.
+    const cluster::Beat* before = told_.empty() ? nullptr : &told_.back().beat;
+    const bool isWeighed =
+        before && before->kind == cluster::BeatKind::NodesScored && before->object == beat.object;
+    if (isWeighed && beat.seq < scriptEnd_) return;
+
     film.leadMs = leadInMs(*teller_.story()->steps.back(), film.captionCharacters);
     if (film.leadMs > 0) film.hops.clear(); // The cargo stands for them.
 }

@@ -32,10 +32,10 @@ void drawArrow(Drawing& d, const Item& item) {
         d.stroke(path, ink, lineWidth, missing ? QVector<double>{4, 8} : QVector<double>{});
         const QPointF tip = toQt(road.points.back());
         const QLineF last = QLineF(toQt(road.at(1 - 2 / length)), tip).unitVector();
-        if (missing)
-            d.strokeAt(toQt(shaft.points.back()), crossGlyph(7), ink, lineWidth);
-        else
+        if (!missing)
             d.arrowhead(tip, {last.dx(), last.dy()}, {headLength, headWidth}, ink);
+        else if (arrow.drawn >= 1) // A cross that travels would look like a message.
+            d.strokeAt(toQt(shaft.points.back()), crossGlyph(7), ink, lineWidth);
     }
 
     for (std::size_t i = 0; i < arrow.stops.size(); ++i)
