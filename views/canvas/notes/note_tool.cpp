@@ -1,8 +1,6 @@
 #include "views/canvas/notes/note_tool.h"
 
-#include "diagram/figure/part_blocks.h"
 #include "diagram/text/wrap.h"
-#include "picture/words/pod_trouble.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/notes/note_field.h"
 #include "views/canvas/notes/note_item.h"

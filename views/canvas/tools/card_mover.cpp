@@ -1,7 +1,6 @@
 #include "views/canvas/tools/card_mover.h"
 
 #include "diagram/figure/panel_places.h"
-#include "picture/words/pod_trouble.h"
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
