@@ -1,5 +1,6 @@
 #include "app/picture/report_file.h"
 
+#include "app/console/arguments.h"
 #include "app/console/output.h"
 #include "app/picture/offscreen_application.h"
 #include "app/platform/files.h"

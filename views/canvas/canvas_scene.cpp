@@ -1,5 +1,6 @@
 #include "views/canvas/canvas_scene.h"
 
+#include "base/strings.h"
 #include "diagram/application/board.h"
 #include "diagram/machine/card_words.h"
 #include "diagram/text/picture_names.h"

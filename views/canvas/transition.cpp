@@ -1,6 +1,7 @@
 #include "views/canvas/transition.h"
 
 #include "base/check.h"
+#include "base/strings.h"
 #include "diagram/motion/pose.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "views/glossary/glossary.h"
 
-#include "diagram/machine/card_content.h"
+#include "diagram/machine/machine_facts.h"
 #include "views/glossary/terms.h"
 #include "views/style/texts.h"
 

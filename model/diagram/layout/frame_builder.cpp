@@ -2,6 +2,7 @@
 
 #include "base/strings.h"
 #include "diagram/figure/part_blocks.h"
+#include "diagram/fleet/what_if_marks.h"
 #include "diagram/layout/areas.h"
 #include "diagram/layout/gaps.h"
 #include "diagram/layout/named_parts.h"

@@ -1,5 +1,6 @@
 #include "diagram/machine/folding.h"
 
+#include "base/strings.h"
 #include "picture/machine_marks.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"

@@ -1,9 +1,11 @@
 #include "diagram/motion/cargo.h"
 
+#include "base/strings.h"
 #include "diagram/layout/layout.h"
 #include "diagram/layout/route.h"
 #include "diagram/motion/pose.h"
 #include "story/story.h"
+#include "story/workload_pods.h"
 
 #include <algorithm>
 

@@ -1,4 +1,5 @@
 #include "diagram/motion/director.h"
+#include "base/strings.h"
 #include "diagram/motion/cargo.h"
 
 #include <algorithm>

@@ -2,6 +2,7 @@
 #include "diagram/workloads/grid_draft.h"
 
 #include "api/names.h"
+#include "base/strings.h"
 #include "diagram/fleet/census.h"
 #include "diagram/fleet/group_members.h"
 #include "diagram/layout/named_parts.h"

@@ -2,6 +2,7 @@
 #include "diagram/application/arrangement.h"
 #include "diagram/application/piece.h"
 #include "diagram/application/worker_line.h"
+#include "views/canvas/canvas_scene.h"
 #include "views/style/drawing.h"
 
 namespace maqueta::views {

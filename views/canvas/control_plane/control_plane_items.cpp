@@ -3,6 +3,7 @@
 #include "picture/quorum_picture.h"
 #include "views/canvas/control_plane/band_items.h"
 #include "views/canvas/legend/machine_signs.h"
+#include "views/canvas/legend/message_signs.h"
 #include "views/canvas/machine/machine_item.h"
 #include "views/canvas/machine/taint_signs.h"
 #include "views/canvas/view_items.h"

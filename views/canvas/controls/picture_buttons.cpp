@@ -1,6 +1,7 @@
 #include "views/canvas/controls/picture_buttons.h"
 
 #include "diagram/application/worker_line.h"
+#include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/control_plane/band_items.h"
 #include "views/canvas/controls/invisible_button.h"

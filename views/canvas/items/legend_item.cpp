@@ -1,4 +1,5 @@
 // The legend below a picture that has no button for it. It leaves out what has no room.
+#include "views/canvas/canvas_scene.h"
 #include "views/canvas/legend/signs_seen.h"
 #include "views/canvas/scene_items.h"
 #include "views/canvas/view_items.h"

@@ -1,4 +1,5 @@
 // The labelled arrow of a story's step, and the labels that a lesson puts beside parts.
+#include "views/canvas/canvas_scene.h"
 #include "views/canvas/control_plane/band_items.h"
 #include "views/canvas/items/item.h"
 #include "views/canvas/items/small_signs.h"

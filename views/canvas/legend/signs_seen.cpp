@@ -1,5 +1,6 @@
 #include "views/canvas/legend/signs_seen.h"
 
+#include "base/strings.h"
 #include "diagram/application/board.h"
 #include "picture/pod_table.h"
 #include "views/canvas/application/board_painter.h"

@@ -1,4 +1,5 @@
 // A machine with its pods: a card, a column or a strip.
+#include "base/strings.h"
 #include "diagram/machine/machine_forms.h"
 #include "picture/machine_marks.h"
 #include "picture/words/workload_trouble.h"

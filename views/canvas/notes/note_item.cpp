@@ -1,5 +1,6 @@
 #include "views/canvas/notes/note_item.h"
 
+#include "views/canvas/canvas_scene.h"
 #include "views/canvas/scene_items.h"
 #include "views/canvas/view_items.h"
 #include "views/style/texts.h"

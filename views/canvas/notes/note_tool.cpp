@@ -1,6 +1,7 @@
 #include "views/canvas/notes/note_tool.h"
 
 #include "diagram/text/wrap.h"
+#include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/notes/note_field.h"
 #include "views/canvas/notes/note_item.h"

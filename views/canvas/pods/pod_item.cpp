@@ -1,4 +1,5 @@
 // A pod in its slot, with its name and what is wrong with it.
+#include "base/strings.h"
 #include "diagram/layout/named_parts.h"
 #include "diagram/machine/card_content.h"
 #include "diagram/text/short_names.h"

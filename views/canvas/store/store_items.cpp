@@ -1,3 +1,4 @@
+#include "views/canvas/canvas_scene.h"
 #include "views/canvas/scene_items.h"
 #include "views/canvas/view_items.h"
 

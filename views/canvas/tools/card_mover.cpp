@@ -1,7 +1,9 @@
 #include "views/canvas/tools/card_mover.h"
 
 #include "diagram/figure/panel_places.h"
+#include "views/canvas/canvas_view.h"
 #include "views/canvas/fleet/fleet_item.h"
+#include "views/canvas/tools/select_tool.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
