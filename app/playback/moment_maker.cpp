@@ -111,7 +111,7 @@ views::LessonState MomentMaker::lessonStateAt(const views::Frame& frame) const {
     return state;
 }
 
-// It is there when the copies of the records have arrived.
+// A snapshot is drawn only once the copies of its records have arrived.
 void MomentMaker::leaveOutComingSnapshot(cluster::Picture& picture) const {
     const diagram::Director::Told* next = lookahead_.director().toldAfter(movie_);
     if (!next || next->beat.kind != cluster::BeatKind::SnapshotSaved ||

@@ -127,7 +127,7 @@ public:
     // Where the machine that is dragged will stand; null = it is no machine.
     const QRectF& newcomer() const { return newcomer_; }
 
-    // These are described in SceneItems.
+    // SceneItems describes the next functions.
     Part partAt(QPointF at) const { return items_.partAt(at); }
     Part dropPartAt(QPointF at, double least) const { return items_.dropPartAt(at, least); }
     QString powerSwitchAt(QPointF at) const { return items_.powerSwitchAt(at); }

@@ -37,7 +37,7 @@ private:
     Transition transition_;
     Transition::Mode mode_ = Transition::Mode::Cuts; // For the next drawing.
     DrawnParts shown_;
-    QTransform toView_; // Of `shown_`.
+    QTransform toView_; // `shown_` was drawn with this transform.
     QElapsedTimer clock_;
     QTimer next_;
 };

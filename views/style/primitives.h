@@ -96,7 +96,7 @@ struct Symbol {
     qint64 number = 0; // As in Lettering.
 };
 
-// Of the look, it uses only the stock and the lists in which tests collect what is painted.
+// Uses only the look's stock, and the lists in which tests collect what is painted.
 void paint(QPainter& painter, std::span<const Primitive> primitives, const Look& look);
 
 } // namespace maqueta::views

@@ -16,7 +16,7 @@ struct Cargo {
     Kind kind = Kind::Label;
     Point at;
     double burst = 0;      // It grows to 1 where nobody takes a message.
-    std::string name = {}; // Of a record.
+    std::string name = {}; // Only a record has one.
     std::string ns = {};
 };
 
@@ -28,7 +28,7 @@ struct Ballot {
 struct LeadIn {
     std::vector<Cargo> cargo;
     std::optional<Ballot> ballot;
-    Box comingSnapshot = {}; // It is open for the copies.
+    Box comingSnapshot = {}; // The copies fly into this box.
     double weighed = 1;      // The part of the workers that the Scheduler has looked at.
 };
 

@@ -49,7 +49,7 @@ public:
         cluster::RecordSeq seq = 0;   // of a beat or of a message
         int characters = 0;           // of its sentence
         cluster::RecordSeq event = 0; // The record that it tells of, which may be an earlier one.
-        bool isAnswer = false;        // It is seen before its sentence, so it has no lead-in.
+        bool isAnswer = false;        // An answer precedes its sentence, and has no lead-in.
     };
     void setScript(std::vector<Cue> cues); // by seq
     // Nothing more is told of what the script has done.
@@ -116,7 +116,7 @@ private:
     story::Teller firstTeller_; // Before any beat.
     story::Teller teller_;
     cluster::RecordSeq lastBeat_ = 0;
-    sim::Time lastFixed_; // Of the last action or caption. No lead-in shows an earlier picture.
+    sim::Time lastFixed_;            // No lead-in goes back beyond the last action or caption.
     std::deque<KeptTeller> tellers_; // Sorted by `from`.
     std::vector<Cue> script_;
     Told event_;                        // The beat and the step of a cue that is still to come.

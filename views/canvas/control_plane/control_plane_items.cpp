@@ -163,7 +163,7 @@ void drawControlPlane(Drawing& d, const Item& item, const diagram::ControlPlaneC
     drawFacts(d, item, facts, lines);
 }
 
-// It is null if the machine has no such process.
+// Returns null if the machine has no such process.
 const cluster::ProcessPicture* processOfChip(const Item& item) {
     const auto& all = item.scene().picture().processes;
     return item.index < all.size() ? &all[item.index] : nullptr;

@@ -130,7 +130,7 @@ const diagram::RecordCard& cardOf(const Item& item) {
     return bandOf(item).cards[item.index];
 }
 
-// It is null if the workload is not in etcd.
+// Returns null if the workload is not in etcd.
 const cluster::WorkloadPicture* workloadOfRecord(const Item& item) {
     return item.scene().picture().workload(
         {cardOf(item).kind, cardOf(item).workload.ns, cardOf(item).workload.name});
