@@ -89,42 +89,49 @@ void drawRamps(Drawing& d, const Item& item) {
         drawRamp(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
 }
 
+QPolygonF jaggedEdgeAt(double x, const QRectF& road) {
+    constexpr int teeth = 6;
+    QPolygonF line;
+    for (int i = 0; i <= teeth; ++i)
+        line << QPointF(x + (i % 2 == 0 ? -5 : 5), road.top() + road.height() * i / teeth);
+    return line;
+}
+
+// It reaches beyond the road, so that no sliver of the border stays.
+QPainterPath holeBetween(const QPolygonF& left, QPolygonF right) {
+    constexpr QPointF beyond(0, 4);
+    std::ranges::reverse(right);
+    QPolygonF around = left;
+    around << left.back() + beyond << right.front() + beyond << right << right.back() - beyond
+           << left.front() - beyond;
+
+    QPainterPath hole;
+    hole.addPolygon(around);
+    hole.closeSubpath();
+    return hole;
+}
+
 // Whole, or in pieces with jagged ends; each side of a cut in its colour.
 void drawHighway(Drawing& d, const Item& item) {
+    constexpr double halfGap = 11;
     const Look& look = d.look();
     const QRectF b = item.box;
+    const double round = std::min(28.0, b.height() / 2);
     const auto& gaps = item.scene().layout().gaps;
     const auto first = std::ranges::find_if(gaps, [](const diagram::Gap& g) { return bool(g.x); });
-    if (first == gaps.end()) {
-        d.box(b, std::min(28.0, b.height() / 2), look(Tone::Road), look(Tone::RoadLine),
-              look.stroke(1.6));
-        return;
-    }
-    constexpr int teeth = 6;
-    const auto edge = [&](double x) {
-        QPolygonF line;
-        for (int i = 0; i <= teeth; ++i)
-            line << QPointF(x + (i % 2 == 0 ? -5 : 5), b.top() + b.height() * i / teeth);
-        return line;
-    };
-    QPainterPath road, ends;
-    const double round = std::min(28.0, b.height() / 2);
-    road.addRoundedRect(b, round, round);
+    if (first == gaps.end())
+        return d.box(b, round, look(Tone::Road), look(Tone::RoadLine), look.stroke(1.6));
+
+    QPainterPath road = roundedOutline(b, round), ends;
     for (const diagram::Gap& gap : gaps) {
         if (!gap.x) continue;
-        const QPolygonF left = edge(*gap.x - 11);
-        const QPolygonF right = edge(*gap.x + 11);
+        const QPolygonF left = jaggedEdgeAt(*gap.x - halfGap, b),
+                        right = jaggedEdgeAt(*gap.x + halfGap, b);
         ends.addPolygon(left);
         ends.addPolygon(right);
-        QPolygonF band = left;
-        band << left.back() + QPointF(0, 4) << right.back() + QPointF(0, 4);
-        for (auto p = right.crbegin(); p != right.crend(); ++p) band << *p;
-        band << right.front() - QPointF(0, 4) << left.front() - QPointF(0, 4);
-        QPainterPath hole;
-        hole.addPolygon(band);
-        hole.closeSubpath();
-        road = road.subtracted(hole);
+        road = road.subtracted(holeBetween(left, right));
     }
+
     d.fill(road, look(Tone::Road));
     QPainterPath left; // of several cuts the first one's sides
     left.addRect(QRectF(b.topLeft(), QPointF(*first->x, b.bottom())));
@@ -170,7 +177,7 @@ void drawNetworkSign(Drawing& d, const Item& item) {
 } // namespace
 
 NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
-    if (scene.layout().as<diagram::TrafficLayout>()) return {}; // It is one of its shapes.
+    if (scene.layout().as<diagram::TrafficLayout>()) return {}; // Traffic has its own sign.
     const diagram::Layout& layout = scene.layout();
     const QRectF b = toQt(layout.highway);
     double firstRamp = b.right();

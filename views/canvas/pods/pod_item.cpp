@@ -107,64 +107,77 @@ double marginOfFrame(const Item& item, const diagram::PodSlot& slot) {
     return margin;
 }
 
+// Dimmed pods keep their contrast, so the one that a sentence names needs a sign of its own.
+void drawRingOfPod(Drawing& d, const Item& item, const diagram::PodSlot& slot,
+                   const PodStyle& style) {
+    const CanvasScene& scene = item.scene();
+    const cluster::PodPicture& pod = scene.picture().pods[slot.pod];
+    const story::Step* step = scene.frame().step.get();
+    const bool isInTraffic = scene.layout().as<diagram::TrafficLayout>() != nullptr;
+    const bool isTold = step && !style.slotOnly && step->pod == story::Named{pod.ns, pod.name};
+    const bool showsRequest = isInTraffic && !scene.spotlight().lit.isEmpty();
+    const bool hasLittleRoom = slot.name != diagram::PodName::Below || isInTraffic;
+
+    if (isTold)
+        d.dot(style.at, style.radius + (hasLittleRoom ? 2.5 : 3.5), {}, d(Tone::Ink),
+              d.look().stroke(2.8));
+    else if (scene.frame().focus.contains(item.part) && !showsRequest)
+        d.stroke(hexagon(style.at, style.radius + std::max(4.0, 0.2 * slot.radius)), d(Tone::Ink),
+                 d.look().stroke(1.4));
+}
+
+void drawNameOfPod(Drawing& d, const Item& item, const diagram::PodSlot& slot, Tone ink) {
+    const bool isBelow = slot.name == diagram::PodName::Below;
+    const QStringList lines = nameLinesOfPod(item.scene().picture(), slot, d.look());
+    const QRectF room = toQt(slot.nameBox);
+    const double pitch = diagram::linePitch * d.look().px(12);
+    const Words words{.px = 12,
+                      .ink = d(ink),
+                      .align = isBelow ? Qt::AlignHCenter : Qt::AlignLeft,
+                      .widest = room.width()};
+
+    double y = isBelow ? room.top() : room.center().y() - pitch * double(lines.size()) / 2;
+    for (const QString& line : lines) {
+        d.label({isBelow ? room.center().x() : room.left(), y + pitch / 2}, line, words);
+        y += pitch;
+    }
+}
+
 void drawPodItem(Drawing& d, const Item& item, const diagram::PodSlot& slot, bool inTray) {
-    const cluster::PodPicture& pod = item.scene().picture().pods[slot.pod];
-    const bool isHeld = isHeldInTray(item.scene(), pod);
-    const auto& cargo = item.scene().pose().leadIn.cargo;
-    if (inTray && isHeld && base::findBy(cargo, &diagram::Cargo::kind, diagram::Cargo::Kind::Pod))
-        return;
+    const CanvasScene& scene = item.scene();
+    const cluster::PodPicture& pod = scene.picture().pods[slot.pod];
+    const bool isHeld = isHeldInTray(scene, pod);
+    const bool travels =
+        base::findBy(scene.pose().leadIn.cargo, &diagram::Cargo::kind, diagram::Cargo::Kind::Pod);
+    if (inTray && isHeld && travels) return;
 
     const double r = slot.radius;
-    const QPointF at = toQt(slot.at);
-    PodStyle style = styleOf(item.scene(), pod, at, r);
+    const cluster::MachinePicture* machine = scene.picture().machineAt(pod.machine);
+    PodStyle style = styleOf(scene, pod, toQt(slot.at), r);
     style.slotOnly = isHeld && !inTray;
-    if (pod.machine >= 0 && !inTray) {
-        const auto& machine =
-            item.scene().picture().machines[static_cast<std::size_t>(pod.machine)];
-        style.dim = !machine.on && pod.look != PodLook::Unknown;
-    }
     style.plain = inTray;
+    if (machine && !inTray) style.dim = !machine->on && pod.look != PodLook::Unknown;
 
-    const bool traffic = !inTray && item.scene().layout().as<diagram::TrafficLayout>();
-    if (traffic && !pod.policies.empty()) {
-        // A small pod stands close to its neighbours, so it steps back to make room for its fence.
-        const bool small = slot.name != diagram::PodName::Below;
-        drawPodFence(d, at, small ? r + 0.5 : r + diagram::fenceRoom);
-        if (small) style.radius *= 0.8;
+    // A small pod stands close to its neighbours, so it steps back to make room for its fence.
+    const bool isInTraffic = scene.layout().as<diagram::TrafficLayout>() != nullptr;
+    if (isInTraffic && !pod.policies.empty()) {
+        const bool isSmall = slot.name != diagram::PodName::Below;
+        drawPodFence(d, style.at, isSmall ? r + 0.5 : r + diagram::fenceRoom);
+        if (isSmall) style.radius *= 0.8;
     }
-    const bool showsRequest = item.scene().layout().as<diagram::TrafficLayout>() &&
-                              !item.scene().spotlight().lit.isEmpty();
-    const bool hasLittleRoom = slot.name != diagram::PodName::Below || traffic;
-    const double ringGap = hasLittleRoom ? 2.5 : 3.5;
-    // Dimmed pods keep their contrast, so the one that a sentence names needs a sign of its own.
-    if (const auto& step = item.scene().frame().step;
-        step && !style.slotOnly && step->pod == story::Named{pod.ns, pod.name})
-        d.dot(at, style.radius + ringGap, {}, d(Tone::Ink), d.look().stroke(2.8));
-    else if (item.scene().frame().focus.contains(item.part) && !showsRequest)
-        d.stroke(hexagon(at, style.radius + std::max(4.0, 0.2 * r)), d(Tone::Ink),
-                 d.look().stroke(1.4));
-    if (d.look().shapes) d.record(PaintedShape::Kind::Pod, hexagon(at, style.radius));
+
+    drawRingOfPod(d, item, slot, style);
+    if (d.look().shapes) d.record(PaintedShape::Kind::Pod, hexagon(style.at, style.radius));
     if (inTray && isHeld) // Its record is all that the band shows.
         drawPod(d, asRecord(pod), style);
-    else if (item.scene().frame().hidesPods)
+    else if (scene.frame().hidesPods)
         drawPod(d, withoutState(pod), style);
     else
         drawPod(d, pod, style);
-    if (traffic && (pod.look == PodLook::Running || pod.look == PodLook::Failed))
-        drawNoEntry(d, at + QPointF(0.7 * r, -0.7 * r), std::max(4.0, 0.3 * r));
-    const bool below = slot.name == diagram::PodName::Below;
-    const QStringList lines = nameLinesOfPod(item.scene().picture(), slot, d.look());
-    const QRectF room = toQt(slot.nameBox);
-    const double px = d.look().px(12), pitch = diagram::linePitch * px;
-    double y = below ? room.top() : room.center().y() - pitch * double(lines.size()) / 2;
-    for (const QString& line : lines) {
-        d.label({below ? room.center().x() : room.left(), y + pitch / 2}, line,
-                {.px = 12,
-                 .ink = d(style.slotOnly ? Tone::InkSoft : Tone::Ink),
-                 .align = below ? Qt::AlignHCenter : Qt::AlignLeft,
-                 .widest = room.width()});
-        y += pitch;
-    }
+
+    if (isInTraffic && (pod.look == PodLook::Running || pod.look == PodLook::Failed))
+        drawNoEntry(d, style.at + QPointF(0.7 * r, -0.7 * r), std::max(4.0, 0.3 * r));
+    drawNameOfPod(d, item, slot, style.slotOnly ? Tone::InkSoft : Tone::Ink);
 }
 
 } // namespace
