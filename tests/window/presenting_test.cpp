@@ -129,6 +129,28 @@ private Q_SLOTS:
         QCOMPARE(shownWithPointerAt(300), std::pair(false, false));
     }
 
+    void noMachineChangesItsPlaceBesideAPanel() {
+        const auto places = [&] {
+            stage_.settle();
+            QList<QPointF> corners;
+            for (const diagram::WorkerCard& card :
+                 static_cast<views::CanvasScene*>(stage_.canvas()->scene())->layout().workers)
+                corners << views::toQt(card.box.corner());
+            return corners;
+        };
+        const auto isInOneRow = [](const QList<QPointF>& corners) {
+            return std::ranges::is_sorted(corners, {}, &QPointF::x) &&
+                   corners.first().y() == corners.last().y();
+        };
+        QVERIFY(isInOneRow(places()));
+
+        for (const Page page : {Page::Events, Page::Charts, Page::Terminal}) {
+            togglePage(page);
+            QVERIFY(isInOneRow(places()));
+            togglePage(page);
+        }
+    }
+
     void theShopStaysNamed() {
         staysBesideEveryPanel("worker-[1-4]|control-plane-[1-3]", 7);
         stage_.key(Qt::Key_2);
@@ -167,3 +189,4 @@ private Q_SLOTS:
 
 MAQUETA_TEST(PresentingTest)
 #include "presenting_test.moc"
+#include "views/canvas/canvas_scene.h"

@@ -145,6 +145,32 @@ private Q_SLOTS:
         QCOMPARE(shownNames(), "notes default/front default/db");
     }
 
+    void aClaimStaysForAsLongAsItExists() {
+        const std::string claims = "/api/v1/namespaces/default/persistentvolumeclaims";
+        const api::ObjectId claim{"PersistentVolumeClaim", "default", "data"};
+        type("POST", claims,
+             {{"apiVersion", "v1"},
+              {"kind", claim.kind},
+              {"metadata", {{"name", claim.name}}},
+              {"spec",
+               {{"accessModes", {"ReadWriteOnce"}},
+                {"resources", {{"requests", {{"storage", "1Gi"}}}}}}}});
+
+        // So many later actions push the claim's story out of the list.
+        shop_.window().setUpdatesEnabled(false);
+        for (int i = 0; i < 26; ++i) {
+            shop_.act(cluster::ScaleObject{.name = "front", .replicas = 2 - i % 2});
+            shop_.wait(1);
+        }
+        QVERIFY(band().cardOf({.object = claim}));
+
+        type("DELETE", claims + "/data");
+        shop_.wait(10);
+        shop_.act(cluster::ScaleObject{.name = "front", .replicas = 3});
+        shop_.wait(1);
+        QVERIFY(!band().cardOf({.object = claim}));
+    }
+
     void aDrainOfACordonedNodeIsToldAsADrain() {
         const cluster::PodPicture pod = shop_.picture().pods[0];
         shop_.act(cluster::Cordon{shop_.picture().machineAt(pod.machine)->spec.name});

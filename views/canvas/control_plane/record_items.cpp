@@ -207,14 +207,20 @@ void drawScaleButtons(Drawing& d, const Item& item) {
 void drawRecordWords(Drawing& d, const Item& item, bool besideButtons) {
     const cluster::WorkloadPicture* known = workloadOfRecord(item);
     const RecordWord name{toQString(cardOf(item).shownName), known != nullptr};
-    const RecordWord kind{known ? toQString(cardOf(item).kind) : CanvasText::tr("no record"),
-                          false};
+    RecordWord kind{known ? toQString(cardOf(item).kind) : CanvasText::tr("no record"), false};
     const bool hasCount = known && !cluster::runsOnSchedule(known->kind);
     const RecordWord count{hasCount ? QStringLiteral("×%1").arg(known->wanted) : QString(), true};
 
     const QRectF b = item.box;
-    const double inner =
-        b.width() - (besideButtons ? 2 * diagram::recordButton * d.look().px(12) - 2 : 8);
+    const double planned = item.scene().layout().fit.words;
+    const double inner = b.width() - (besideButtons ? 2 * diagram::recordButton * planned - 2 : 8);
+
+    // Text keeps its size when the picture gets smaller. The kind gives way, and − and + stay.
+    const QString widest =
+        bandOf(item).hasTwoLines ? kind.text : name.text + ' ' + kind.text + ' ' + count.text;
+    if (d.look().px(12) > planned + 0.5 && !d.fits(widest, softWords(d), inner))
+        d.drop(std::exchange(kind.text, {}));
+
     if (!bandOf(item).hasTwoLines)
         return drawRecordLine(d, b.center(), inner, {name, kind, count}, 12);
 
@@ -241,12 +247,8 @@ void drawWorkloadRecord(Drawing& d, const Item& item, int running) {
     else
         d.box(item.box, item.corner, {}, d(Tone::InkSoft), 1.4, Qt::DashLine);
 
-    // Text keeps its size when the picture is zoomed out, and then needs the room of the buttons.
-    const bool hasRoom = look.px(12) <= item.scene().layout().fit.words + 0.5 ||
-                         d.fits(toQString(cardOf(item).kind), softWords(d),
-                                item.box.width() - 2 * diagram::recordButton * look.px(12));
-    const bool hasButtons = workloadOfRecord(item) && item.scene().hasButtons() &&
-                            !cardOf(item).more.empty() && hasRoom;
+    const bool hasButtons =
+        workloadOfRecord(item) && item.scene().hasButtons() && !cardOf(item).more.empty();
     if (hasButtons && d.look().controls) drawScaleButtons(d, item);
     drawRecordWords(d, item, hasButtons);
 
