@@ -58,6 +58,34 @@ private Q_SLOTS:
             controlPlanes + workers);
     }
 
+    void aPodThatToleratesTheTaintIsDrawnOnTheControlPlane() {
+        tests::Story run(cluster::makeTopology(1, 2));
+        run.boot();
+        const base::Json spec{{"nodeName", "control-plane-1"},
+                              {"containers", {{{"name", "agent"}, {"image", "nginx:1.27"}}}}};
+        run.act(cluster::ApplyObjects{.objects = {{{"apiVersion", "v1"},
+                                                   {"kind", "Pod"},
+                                                   {"metadata", {{"name", "agent"}}},
+                                                   {"spec", spec}}},
+                                      .title = "agent"});
+        run.run(sim::seconds(30));
+        const cluster::Picture picture = run.picture();
+        const auto pod = std::uint32_t(picture.podIndex("default", "agent"));
+
+        using enum cluster::Subject;
+        for (const cluster::Subject subject : {ControlPlane, Workloads, Traffic}) {
+            diagram::LayoutOptions options;
+            options.subject = subject;
+            const diagram::Layout layout = diagram::layoutOf(picture, options);
+            const diagram::WorkerCard* card = layout.workerOrNone(picture.pods[pod].machine);
+            const auto* grid =
+                layout.as<diagram::WorkloadsLayout>(); // Control planes share a column.
+            QVERIFY(grid || card);
+            QVERIFY(
+                base::findBy(grid ? grid->podsInZones : card->pods, &diagram::PodSlot::pod, pod));
+        }
+    }
+
     void theArrowOfAPodReachesItsKubelet() {
         const tests::Story run = withWeb(1, 0);
         story::Teller teller;
@@ -74,4 +102,5 @@ private Q_SLOTS:
 };
 
 MAQUETA_TEST(OneMachineTest)
+#include "base/strings.h"
 #include "one_machine_test.moc"

@@ -123,7 +123,7 @@ private:
 
         // The pods that stand out come first, so that they are never among those that are counted.
         std::vector<std::uint32_t> pods;
-        if (const auto table = cluster::podTableOf(now_); machine && isRow)
+        if (const auto table = cluster::podTableOf(now_); machine)
             std::ranges::copy(table->on(std::size_t(now_.machineIndex(name))),
                               std::back_inserter(pods));
         std::stable_partition(pods.begin(), pods.end(),
@@ -191,9 +191,9 @@ private:
         constexpr std::array kinds{Kind::ApiServer, Kind::Scheduler, Kind::ControllerManager,
                                    Kind::Etcd};
         WorkerCard card = cardInFigure(box);
-        addMachine(name, box,
-                   std::ranges::any_of(kinds, [&](Kind kind) { return hasChanged(name, kind); }),
-                   card);
+        const bool changed =
+            std::ranges::any_of(kinds, [&](Kind kind) { return hasChanged(name, kind); });
+        addMachine(name, box, changed || hasToldPod(now_.machine(name)), card);
         Box row{box.x + 3, box.y + 25, box.w - 6, pitch - 2};
         for (const Kind kind : kinds) {
             const cluster::ProcessPicture* process = now_.processOn(now_.machine(name), kind);
