@@ -31,7 +31,10 @@ public:
             if (hint) each.problem.reset();
             each.dashed = hint || (each.edge && board_.graph->edges[*each.edge].guessed);
         }
-        if (board_.onPaper) sayPaths();
+        if (board_.onPaper)
+            sayPaths();
+        else if (arranged_.arrangement->fold == UnitFold::Nothing)
+            sayAsks();
         if (board_.elements.empty()) {
             remark({0, 0}, 18, MAQUETA_TEXT("Board", "There is no application yet."));
             if (!board_.onPaper)
@@ -130,11 +133,8 @@ private:
         const std::vector<Point>& points = made.road.points;
         if (points.size() < 2) return;
         const application::Edge* edge = made.edge ? &board_.graph->edges[*made.edge] : nullptr;
-        if (edge && edge->type == application::EdgeType::Calls) {
-            if (!board_.onPaper) sayAsks(made);
-        } else if (edge && edge->type == application::EdgeType::Selects && edge->port > 0) {
+        if (edge && edge->type == application::EdgeType::Selects && edge->port > 0)
             made.says = std::to_string(edge->port);
-        }
         for (const Point point : points)
             board_.bounds =
                 united(board_.bounds, board_.onPaper ? Box{point.x, point.y - 1, 0.01, 2}
@@ -153,31 +153,16 @@ private:
     }
 
     // The word stands once for each caller: at the root of its trunk, or else before an arrowhead.
-    void sayAsks(Connector& call) {
-        if (arranged_.arrangement->fold > UnitFold::Nothing || call.problem ||
-            call.from == lastAsker_)
-            return;
-        const Label::Style style{.soft = true};
+    void sayAsks() {
+        LineWords words(board_, 0);
         const std::string word = survey_.say({MAQUETA_TEXT("Board", "asks")});
-        const double width = labelWidth(word, style);
-        const Point root = call.road.points.front();
-        for (const Point at :
-             {root + Point{4, -6}, call.road.points.back() - Point{width + 6, 7}}) {
-            if (!isFree({at.x - 2, at.y - 12, width + 4, 15})) continue;
-            call.label = Label{at - root, word, style};
-            lastAsker_ = call.from;
-            return;
+        std::optional<std::size_t> lastAsker;
+        for (Connector& call : board_.connectors) {
+            const bool isCall =
+                call.edge && board_.graph->edges[*call.edge].type == application::EdgeType::Calls;
+            if (isCall && !call.problem && call.from != lastAsker && words.atEitherEnd(call, word))
+                lastAsker = call.from;
         }
-    }
-
-    bool isFree(const Box& place) const {
-        for (const layered::Route& route : arranged_.arrangement->routes)
-            if (route.road.crosses(place)) return false;
-        for (const layered::Frame& frame : shown_.placement.frames)
-            for (const double x : {frame.box.x, frame.box.right()})
-                if (place.intersects({x, frame.box.y, 0, frame.box.h})) return false;
-        return std::ranges::none_of(shown_.placement.boxes,
-                                    [&](const Box& box) { return box.intersects(place); });
     }
 
     void remark(Point corner, double px, const char* pattern) {
@@ -220,7 +205,6 @@ private:
     const Arrangement::Solved& shown_;
     Board& board_;
     std::vector<std::size_t> firstOf_; // Each piece begins at this element.
-    std::optional<std::size_t> lastAsker_;
 };
 
 } // namespace

@@ -177,6 +177,15 @@ bool LineWords::atTail(std::size_t line, const std::vector<std::string>& texts, 
     return false;
 }
 
+bool LineWords::atEitherEnd(Connector& line, const std::string& word) const {
+    const Label::Style style{.soft = true};
+    const Point size = sizeOfWords(word, style), root = line.road.points.front();
+    for (const Point at : {root + Point{4, -6}, line.road.points.back() - Point{size.x + 7, 7}})
+        if (!line.label && isFree({at.x, at.y - wordsBaseline, size.x, size.y}))
+            line.label = Label{at - root, word, style};
+    return line.label.has_value();
+}
+
 bool LineWords::along(std::size_t line, const std::string& text) {
     const Point size = sizeOfWords(text, figureSoft);
     const std::vector<Point> points = board_.connectors[line].road.points;

@@ -17,6 +17,8 @@ public:
     // Writes the first text that fits, as near to the line's start as possible. With `alone`, only
     // where no other line shares the segment.
     bool atTail(std::size_t line, const std::vector<std::string>& texts, bool alone);
+    // Makes the word the connector's label, above its root or else before its arrowhead.
+    bool atEitherEnd(Connector& line, const std::string& word) const;
     // Writes the text beside any segment that no other line shares.
     bool along(std::size_t line, const std::string& text);
     // Writes both texts, in one row or two, beside the vertical segment of this `length` that leads
