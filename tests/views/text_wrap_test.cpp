@@ -11,7 +11,7 @@ using namespace maqueta;
 class TextWrapTest : public QObject {
     Q_OBJECT
 
-    static QFont font(int weight = views::regular) { return views::monoFont(13, weight); }
+    static QFont font() { return views::monoFont(13, views::regular); }
     static double letters(double count) {
         return count * QFontMetricsF(font()).horizontalAdvance('m');
     }
@@ -30,15 +30,10 @@ private Q_SLOTS:
                  QStringList({"one", "two three four"}));
     }
 
-    void aRunGoesOnWhereTheLastOneEnded() {
-        const auto pieces = views::wrapRuns(
-            {{"web", font(views::semiBold)}, {{}, font()}, {"is not ready", font()}}, letters(7));
-        QCOMPARE(pieces.size(), 4);
-        QCOMPARE(pieces[1].text, "is");
-        QCOMPARE(pieces[1].line, 0);
-        QCOMPARE(qRound(pieces[1].x), qRound(letters(4)));
-        QCOMPARE(pieces[3].line, 2);
-        QCOMPARE(qRound(pieces[3].width), qRound(letters(5)));
+    void aNameBreaksAtItsHyphenAndANumberKeepsItsUnit() {
+        QCOMPARE(views::wrapText("edge-madrid", font(), letters(8)),
+                 QStringList({"edge-", "madrid"}));
+        QCOMPARE(views::wrapText("uses 50 %", font(), letters(7.5)), QStringList({"uses", "50 %"}));
     }
 };
 

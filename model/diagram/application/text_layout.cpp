@@ -1,5 +1,7 @@
 #include "diagram/application/text_layout.h"
 
+#include "diagram/text/wrap.h"
+
 #include <array>
 
 namespace maqueta::diagram {
@@ -7,27 +9,15 @@ namespace {
 
 constexpr double betweenLabels = 5;
 
-// Returns the length of the text up to the first place where a line may end. A number keeps its
-// unit, and a long name may also break at a dot or a colon.
-std::size_t firstBreak(std::string_view text, const Label::Style& style) {
-    constexpr std::size_t longName = 22;
-    std::size_t at = text.find_first_of(style.mono ? " -./," : " -", 1);
-    if (std::min(at, text.size()) > longName) at = text.find_first_of(" -.:/", 1);
-    if (at == std::string_view::npos) return text.size();
-    const std::string_view rest = text.substr(at + 1);
-    const bool unit = rest.starts_with('%') || (rest.size() > 2 && rest.substr(1, 2) == "iB");
-    return at + 1 + (unit ? firstBreak(rest, style) : 0);
-}
-
-std::string_view withoutLastSpace(std::string_view text) {
-    return text.ends_with(' ') ? text.substr(0, text.size() - 1) : text;
+Typeface faceOf(const Label::Style& style) {
+    if (style.mono) return Typeface::Mono;
+    return style.weight > 400 ? Typeface::Bold : Typeface::Regular;
 }
 
 } // namespace
 
 double labelWidth(std::string_view text, const Label::Style& style) {
-    const Typeface face = style.weight > 400 ? Typeface::Bold : Typeface::Regular;
-    return labelWidth(text, style.px, style.mono ? Typeface::Mono : face);
+    return labelWidth(text, style.px, faceOf(style));
 }
 
 std::string capacityText(std::int64_t bytes) {
@@ -65,18 +55,16 @@ void TextLayout::write(std::string_view text, const Label::Style& style) {
 
 void TextLayout::flow(std::string_view text, const Label::Style& style) {
     while (!text.empty()) {
-        const auto fits = [&](std::size_t length) {
-            return labelWidth(withoutLastSpace(text.substr(0, length)), style) <= room();
-        };
-        std::size_t length = firstBreak(text, style);
-        if (!fits(length) && at_.x > left_) newLine();
-        while (length < text.size()) {
-            const std::size_t longer = length + firstBreak(text.substr(length), style);
-            if (!fits(longer)) break;
-            length = longer;
+        std::string_view rest = text;
+        const std::string_view line =
+            takeLine(rest, {.width = room(),
+                            .px = style.px,
+                            .face = faceOf(style),
+                            .breaks = style.mono ? Breaks::InCode : Breaks::AtHyphens});
+        if (labelWidth(line, style) <= room() || at_.x <= left_) {
+            write(line, style);
+            text = rest;
         }
-        write(withoutLastSpace(text.substr(0, length)), style);
-        text.remove_prefix(length);
         if (!text.empty()) newLine();
     }
 }

@@ -1,35 +1,57 @@
 #include "diagram/text/wrap.h"
 
+#include <array>
+#include <utility>
+
 namespace maqueta::diagram {
 namespace {
 
-// In bytes. A line has at least one character, unless it is an empty line of the text.
-std::size_t lengthOfFirstLine(std::string_view text, const Wrapping& how) {
-    std::size_t end = 0, lastSpace = 0;
-    double used = 0;
-    while (end < text.size() && text[end] != '\n') {
-        const std::string_view character = firstCharacterOf(text.substr(end));
-        if (character == " ") lastSpace = end;
+// Returns the length of the text up to the first place where a line may end, in bytes.
+std::size_t firstBreak(std::string_view text, Breaks breaks) {
+    constexpr std::size_t longName = 22;
+    constexpr std::array separators{" ", " -", " -./,"};
+    std::size_t at = text.find_first_of(separators.at(std::size_t(breaks)), 1);
+    if (breaks != Breaks::AtSpaces && std::min(at, text.size()) > longName)
+        at = text.find_first_of(" -.:/", 1);
+    if (at == std::string_view::npos) return text.size();
 
-        used += labelWidth(character, how.px, how.face);
-        if (used > how.width && lastSpace > 0) return lastSpace;
-        if (used > how.width && how.splitsWords && end > 0) return end;
-        end += character.size();
-    }
-    return end;
+    const std::string_view rest = text.substr(at + 1);
+    const bool isUnit = rest.starts_with('%') || (rest.size() > 2 && rest.substr(1, 2) == "iB");
+    return at + 1 + (isUnit ? firstBreak(rest, breaks) : 0);
+}
+
+std::string_view withoutLastSpace(std::string_view text) {
+    return text.ends_with(' ') ? text.substr(0, text.size() - 1) : text;
 }
 
 } // namespace
+
+std::string_view takeLine(std::string_view& text, const Wrapping& how) {
+    const std::string_view all = text.substr(0, text.find('\n'));
+    const auto fits = [&](std::size_t length) {
+        const std::string_view line = withoutLastSpace(all.substr(0, length));
+        return (how.measure ? how.measure(line) : labelWidth(line, how.px, how.face)) <= how.width;
+    };
+
+    const bool splits = how.splitsWords && !fits(firstBreak(all, how.breaks));
+    std::size_t length = 0;
+    while (length < all.size()) {
+        const std::string_view rest = all.substr(length);
+        const std::size_t more =
+            splits ? firstCharacterOf(rest).size() : firstBreak(rest, how.breaks);
+        if (length > 0 && !fits(length + more)) break;
+        length += more;
+    }
+
+    text.remove_prefix(length == all.size() ? std::min(length + 1, text.size()) : length);
+    return withoutLastSpace(all.substr(0, length));
+}
 
 std::vector<std::string> wrapText(std::string_view text, const Wrapping& how) {
     std::vector<std::string> lines;
     while (!text.empty()) {
         const bool isLast = lines.size() + 1 >= how.mostLines;
-        const std::size_t end = isLast ? text.size() : lengthOfFirstLine(text, how);
-        lines.emplace_back(text.substr(0, end));
-
-        const bool endsAtBlank = end < text.size() && (text[end] == ' ' || text[end] == '\n');
-        text.remove_prefix(end + (endsAtBlank ? 1 : 0));
+        lines.emplace_back(isLast ? std::exchange(text, {}) : takeLine(text, how));
     }
     return lines;
 }
