@@ -17,6 +17,23 @@ bool hasStartedUp(const cluster::Picture& picture) {
     return hasLeaders && std::ranges::any_of(picture.machines, &cluster::MachinePicture::ready);
 }
 
+const story::Step* stepOf(const diagram::Director::Told* told) {
+    if (!told) return nullptr;
+    return told->story ? told->story->steps.back().get() : told->step.get();
+}
+
+// The followed pod stays in the band from the Scheduler's step until its kubelet's.
+story::Named heldPodOf(const views::Frame& frame, const diagram::Director::Told& told,
+                       const diagram::Director::Told* next) {
+    const story::Step *step = stepOf(&told), *coming = stepOf(next);
+    if (!step) return {};
+
+    const bool startsNext =
+        coming && coming->milestone == story::Milestone::Started && coming->pod == step->pod;
+    const bool isBound = frame.step && step->milestone == story::Milestone::Scheduled;
+    return startsNext || isBound ? step->pod : story::Named();
+}
+
 } // namespace
 
 views::Caption MomentMaker::welcomeCaption(const cluster::Picture& picture) {
@@ -76,13 +93,7 @@ const diagram::Director::Told* MomentMaker::addLeadIn(Moment& moment,
 
     if (frame.step) frame.lead = told->leadAt(movie_);
 
-    const story::Step& step = *told->story->steps.back();
-    const diagram::Director::Told* next = director.toldAfter(movie_);
-    const bool startsNext = next && next->story &&
-                            next->story->steps.back()->milestone == story::Milestone::Started &&
-                            next->story->steps.back()->pod == step.pod;
-    if (startsNext || (frame.step && step.milestone == story::Milestone::Scheduled))
-        frame.heldPod = step.pod;
+    frame.heldPod = heldPodOf(frame, *told, director.toldAfter(movie_));
     return told;
 }
 
@@ -100,6 +111,7 @@ MomentMaker::addLeadInOfLesson(views::Frame& frame, const diagram::Director::Tol
     const bool hasCargo =
         told && told->leadsFrom < told->movie && movie_ < told->movie + diagram::longestHopMs;
     if (hasCargo && frame.step) frame.lead = told->leadAt(movie_);
+    if (told) frame.heldPod = heldPodOf(frame, *told, lookahead_.director().toldAfter(movie_));
     return told;
 }
 

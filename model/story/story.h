@@ -227,6 +227,9 @@ struct Story {
     std::shared_ptr<const Row> row = {}; // As Teller::settle() has last judged it.
 
     const cluster::Beat& cause() const { return effect ? *effect : *action; }
+    bool awaitsAnswer() const {
+        return action->get(cluster::field::isRequest) && !answer && steps.empty() && !closed;
+    }
     bool isTyped() const {
         return action->get(cluster::field::isRequest) &&
                !action->get(cluster::field::session).empty();

@@ -2471,6 +2471,10 @@
         <source>vote</source>
         <translation>voto</translation>
     </message>
+    <message>
+        <source>your request waits</source>
+        <translation>tu petición espera</translation>
+    </message>
 </context>
 <context>
     <name>ChangeText</name>

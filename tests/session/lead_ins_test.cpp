@@ -69,6 +69,22 @@ class LeadInsTest : public tests::PlayerStage {
                     .spec.name};
     }
 
+    // A part that was at rest must set off from where it stood. Returns the key of one that does
+    // not.
+    static QString jumpIn(const views::DrawnParts& shown, const views::DrawnParts& drawn,
+                          QHash<QString, QRectF>& resting) {
+        const QHash<QString, QRectF> before = std::exchange(resting, {});
+        for (const views::DrawnPart& part : shown) {
+            if (!part.part || part.change == views::Change::Cuts) continue;
+            if (before.value(part.key, part.box) != part.box) return part.key;
+
+            const views::DrawnPart* goal = base::findBy(drawn, &views::DrawnPart::key, part.key);
+            if (goal && goal->box == part.box && goal->primitives == part.primitives)
+                resting[part.key] = part.box;
+        }
+        return {};
+    }
+
     // Returns the share of the frames, up to the next conclusion, in which a cargo moves or a
     // transition runs.
     static double movingShareOf(Player& player) {
@@ -76,6 +92,7 @@ class LeadInsTest : public tests::PlayerStage {
         views::CanvasScene scene;
         views::Transition transition;
         std::vector<diagram::Point> before;
+        QHash<QString, QRectF> resting;
 
         int moving = 0, ticks = 0;
         for (player.play(); ticks < mostTicks; ++ticks) {
@@ -87,8 +104,12 @@ class LeadInsTest : public tests::PlayerStage {
 
             scene.setFrame(seen.frame);
             using enum views::Transition::Mode;
-            transition.follow(*scene.drawing(scene.sceneRect()), ticks * tickMs,
-                              ticks == 0 ? Cuts : Moves);
+            const views::DrawnParts drawn = *scene.drawing(scene.sceneRect());
+            const views::DrawnParts shown =
+                transition.follow(drawn, ticks * tickMs, ticks == 0 ? Cuts : Moves);
+            if (const QString key = jumpIn(shown, drawn, resting); !key.isEmpty())
+                QTest::qFail(qPrintable(key + " jumps"), __FILE__, __LINE__);
+
             moving += std::exchange(before, seen.cargo) != seen.cargo || transition.isRunning();
         }
         qInfo("%d of %d frames move", moving, ticks);
@@ -145,7 +166,7 @@ private Q_SLOTS:
         QVERIFY(withCargo > 0);
     }
 
-    void twoOfFiveFramesOfAStoryMove() {
+    void twoOfFiveFramesOfAStoryMoveAndNoBoxJumps() {
         Player player = running();
         QVERIFY(movingShareOf(player) < 0.1);
 
@@ -186,6 +207,27 @@ private Q_SLOTS:
                 QVERIFY(seen.frame.picture->etcdLeader < 0);
     }
 
+    void withoutAMajorityAWriteIsSeenWaitingAtEtcd() {
+        Player player = running();
+        for (const char* machine : {"control-plane-1", "control-plane-2"})
+            QVERIFY(player.actions().act(cluster::PowerOff{machine}, player.displayed()).ok);
+        player.play();
+        while (player.moment()->frame.picture->etcdLeader >= 0) player.tick(100);
+        QVERIFY(player.actions().act(scale(5), player.displayed()).ok);
+
+        std::vector<diagram::Point> places;
+        for (int tick = 0; tick < 150; ++tick) {
+            player.tick(100);
+            if (const Seen seen = seenIn(player);
+                seen.kinds.contains(diagram::Cargo::Kind::WaitingWrite))
+                places.push_back(seen.cargo.front());
+        }
+        QVERIFY2(std::ranges::count(places, places.at(places.size() - 1)) >= 8,
+                 qPrintable(QString::number(places.size())));
+        QVERIFY(places.front() != places.back());
+        QCOMPARE(player.moment()->frame.picture->workloads.at(0).wanted, 3);
+    }
+
     void aSnapshotIsThereOnlyWhenTheCopiesAre() {
         Player player = running();
         const std::vector<Seen> all = leadInsOf(player, cluster::SaveSnapshot{}, 10);
@@ -196,4 +238,5 @@ private Q_SLOTS:
 };
 
 MAQUETA_TEST(LeadInsTest)
+#include "base/strings.h"
 #include "lead_ins_test.moc"

@@ -152,6 +152,7 @@ void CanvasScene::takePose() {
          .oneMover = !frame_.focus.isEmpty(),
          .step = frame_.step.get(),
          .lead = frame_.lead,
+         .story = frame_.story.get(),
          .pulses = (look_.controls || frame_.isOfVideo) && !frame_.messages,
          .routine = frame_.messages});
 }

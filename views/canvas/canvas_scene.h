@@ -138,7 +138,7 @@ public:
     std::span<const diagram::PlacedNote> placedNotes() const { return items_.notes; }
     // The machines of the zone whose area is there, where zones are areas.
     QVector<Part> zoneAt(QPointF at) const;
-    QRectF boxOf(const Part& part) const; // It is null for a part that is not there.
+    QRectF boxOf(const Part& part) const; // Null for a part that is not there.
     QString spoken(const Part& part) const;
 
     // Of all machines, each once.
@@ -149,9 +149,9 @@ public:
     QRectF upperEdgeOf(std::uint32_t machine) const;
     // It knows what the last drawing has so far, in units of the scene.
     Placer& placer() const { return placer_; }
+    void drawBackground(QPainter* painter, const QRectF& rect) override;
 
 protected:
-    void drawBackground(QPainter* painter, const QRectF& rect) override;
     void drawForeground(QPainter* painter, const QRectF& rect) override;
 
 private:

@@ -42,7 +42,7 @@ CanvasView::CanvasView(QWidget* parent, bool editsObjects)
             [this](QPointF centre) { pan(viewport()->rect().center() - mapFromScene(centre)); });
     connect(this, &CanvasView::selectionChanged, scene_, &CanvasScene::followSelection);
     setScene(scene_);
-    shown_ = new ShownDrawing(*this, *scene_);
+    shown_ = new ShownDrawing(*this, *scene_, std::bind_front(&CanvasView::drawGround, this));
     selector_ = new SelectTool(*this);
     cards_ = new CardMover(*this, *selector_);
     new PowerTool(*this);
@@ -574,9 +574,22 @@ void CanvasView::setDifferences(const QVector<Part>& parts) {
     viewport()->update();
 }
 
-void CanvasView::drawForeground(QPainter* painter, const QRectF& rect) {
-    if (scene_->empty()) return;
+void CanvasView::drawGround(QPainter& painter, const QRectF& rect) {
+    scene_->drawBackground(&painter, rect);
+}
+
+void CanvasView::repaintGround() {
+    shown_->forgetGround();
+    viewport()->update();
+}
+
+void CanvasView::drawBackground(QPainter* painter, const QRectF& rect) {
     shown_->paint(*painter, rect);
+}
+
+void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
+    if (scene_->empty()) return;
+
     painter->save();
     {
         Drawing d(*painter, scene_->look());

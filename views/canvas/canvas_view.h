@@ -187,7 +187,11 @@ protected:
     bool focusNextPrevChild(bool next) override;
     bool event(QEvent* event) override;
     bool viewportEvent(QEvent* event) override;
+    void drawBackground(QPainter* painter, const QRectF& rect) final;
     void drawForeground(QPainter* painter, const QRectF& rect) override;
+    // What this paints is kept until the view moves, or repaintGround() is called.
+    virtual void drawGround(QPainter& painter, const QRectF& rect);
+    void repaintGround();
 
 private:
     friend class CanvasTool;

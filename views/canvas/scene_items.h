@@ -54,7 +54,7 @@ public:
     Look look() const;
 
     const CanvasScene& scene;
-    ItemUnits units; // Of the items that are added.
+    ItemUnits units; // Items get these when they are added.
     std::vector<diagram::PlacedNote> notes;
     const std::unique_ptr<TileSheet> tileSheet;
 

@@ -26,25 +26,41 @@ void addDifferences(const Primitives& before, const Primitives& now, QList<QRect
     }
 }
 
-QList<QRectF> differencesOf(const DrawnParts& before, const DrawnParts& now) {
+// Returns the pixels in which the parts of one layer differ.
+QRegion differencesOf(const DrawnParts& before, const DrawnParts& now, bool areBelowMotion,
+                      const QTransform& toView) {
+    constexpr qsizetype mostBoxes = 60;
     QMultiHash<QString, const Primitives*> old;
     for (auto part = before.rbegin(); part != before.rend(); ++part)
-        old.insert(part->key, &part->primitives);
+        if (part->isBelowMotion == areBelowMotion) old.insert(part->key, &part->primitives);
 
     QList<QRectF> boxes;
     const Primitives none;
     for (const DrawnPart& part : now) {
+        if (part.isBelowMotion != areBelowMotion) continue;
         const Primitives* earlier = old.take(part.key);
         addDifferences(earlier ? *earlier : none, part.primitives, boxes);
     }
     for (const Primitives* gone : std::as_const(old)) addDifferences(*gone, none, boxes);
-    return boxes;
+    if (boxes.size() > mostBoxes)
+        boxes = {std::reduce(boxes.begin(), boxes.end(), QRectF(), std::bit_or())};
+
+    QRegion region;
+    for (const QRectF& box : std::as_const(boxes))
+        region += toView.mapRect(box).toAlignedRect().adjusted(-3, -3, 3, 3);
+    return region;
+}
+
+int areaOf(const QRegion& region) {
+    return std::accumulate(region.begin(), region.end(), 0, [](int sum, const QRect& box) {
+        return sum + box.width() * box.height();
+    });
 }
 
 } // namespace
 
-ShownDrawing::ShownDrawing(QGraphicsView& view, const CanvasScene& scene)
-    : QObject(&view), view_(view), scene_(scene) {
+ShownDrawing::ShownDrawing(QGraphicsView& view, const CanvasScene& scene, Ground ground)
+    : QObject(&view), view_(view), scene_(scene), ground_(std::move(ground)) {
     clock_.start();
     next_.setSingleShot(true);
     next_.setTimerType(Qt::PreciseTimer);
@@ -78,37 +94,73 @@ DrawnParts ShownDrawing::draw() {
     return drawing;
 }
 
+// Returns the pixels that have changed.
+QRegion ShownDrawing::replaceDrawing() {
+    const QRect all = view_.viewport()->rect();
+    const bool hasMoved = toView_ != view_.viewportTransform();
+    const DrawnParts before = std::exchange(shown_, draw());
+    const QRegion still = hasMoved ? all : differencesOf(before, shown_, true, toView_) & all;
+
+    stale_ += still;
+    isRestless_ = 2 * areaOf(still) > areaOf(all);
+    return still + differencesOf(before, shown_, false, toView_);
+}
+
 void ShownDrawing::refresh() {
-    constexpr qsizetype mostBoxes = 60;
     QWidget& surface = *view_.viewport();
     if (!surface.isVisible() || !surface.updatesEnabled()) return;
-    if (toView_ != view_.viewportTransform() || !scene_.marks().affected.isEmpty())
-        return surface.update();
 
-    const DrawnParts before = std::exchange(shown_, draw());
-    QList<QRectF> boxes = differencesOf(before, shown_);
-    if (boxes.size() > mostBoxes)
-        boxes = {std::reduce(boxes.begin(), boxes.end(), QRectF(), std::bit_or())};
+    const bool paintsAll =
+        toView_ != view_.viewportTransform() || !scene_.marks().affected.isEmpty();
+    paintsAll ? surface.update() : surface.update(replaceDrawing());
+}
 
-    for (const QRectF& box : std::as_const(boxes))
-        surface.update(toView_.mapRect(box).toAlignedRect().adjusted(-3, -3, 3, 3));
+void ShownDrawing::paintParts(QPainter& painter, const QRectF& area, bool areBelowMotion) const {
+    const QRectF around = area + QMarginsF(3, 3, 3, 3) / toView_.m11();
+    const auto isExposed = [&](const Primitive& each) { return each.bounds().intersects(around); };
+    if (areBelowMotion) ground_(painter, area);
+
+    // A test is told of all words, wherever they are.
+    for (const DrawnPart& part : shown_)
+        if (part.isBelowMotion == areBelowMotion &&
+            (scene_.look().words || std::ranges::any_of(part.primitives, isExposed)))
+            views::paint(painter, part.primitives, scene_.look());
+}
+
+void ShownDrawing::refreshStillLayer() {
+    const QSize size = view_.viewport()->size() * view_.devicePixelRatioF();
+    if (theme_ != scene_.look().theme || stillLayer_.size() != size) {
+        theme_ = scene_.look().theme;
+        stillLayer_ = QPixmap(size);
+        stillLayer_.setDevicePixelRatio(view_.devicePixelRatioF());
+        forgetGround();
+    }
+    if (stale_.isEmpty()) return;
+
+    QPainter painter(&stillLayer_);
+    painter.setRenderHints(view_.renderHints());
+    painter.setClipRegion(stale_);
+    painter.setWorldTransform(toView_);
+    const QRectF pixels = std::exchange(stale_, {}).boundingRect().adjusted(-1, -1, 1, 1);
+    paintParts(painter, toView_.inverted().mapRect(pixels), true);
 }
 
 // Whoever changes more than the frame asks for all of the view.
 void ShownDrawing::paint(QPainter& painter, const QRectF& exposed) {
-    const double pixel = 1 / view_.transform().m11();
-    const QRectF around = exposed + QMarginsF(1, 1, 1, 1) * 3 * pixel;
     const bool isWhole =
         view_.viewportTransform().mapRect(exposed).toRect().contains(view_.viewport()->rect());
-    if (isWhole || toView_ != view_.viewportTransform()) shown_ = draw();
+    if (isWhole || toView_ != view_.viewportTransform()) replaceDrawing();
 
-    for (const DrawnPart& part : shown_) {
-        const auto isExposed = [&](const Primitive& each) {
-            return each.bounds().intersects(around);
-        };
-        if (isWhole || std::ranges::any_of(part.primitives, isExposed))
-            views::paint(painter, part.primitives, scene_.look());
+    if (isRestless_ || scene_.look().words) {
+        paintParts(painter, exposed, true);
+    } else {
+        refreshStillLayer();
+        const QTransform world = painter.worldTransform();
+        painter.resetTransform();
+        painter.drawPixmap(0, 0, stillLayer_);
+        painter.setWorldTransform(world);
     }
+    paintParts(painter, exposed, false);
 }
 
 } // namespace maqueta::views

@@ -120,8 +120,8 @@ DrawnPart blend(const DrawnPart* from, const DrawnPart* to, double done, bool on
 
     const bool stays = onlyFades || to->change == Change::Fades;
     const QPointF by = stays ? QPointF() : to->box.topLeft() - from->box.topLeft();
-    DrawnPart out{
-        to->key, to->part, stays ? to->box : partway(from->box, to->box, done), {}, to->change};
+    DrawnPart out{to->key, to->part,   stays ? to->box : partway(from->box, to->box, done),
+                  {},      to->change, to->isBelowMotion};
     std::vector<const Primitive*> origins = originsOf(from->primitives, to->primitives, by);
     const auto addFaded = [&](Primitive each, QPointF shift, double opacity) {
         each.at += shift;

@@ -64,7 +64,7 @@ struct Primitive {
         QColor ink;
         double width = 0; // 0 fills it.
         QVector<double> dashes = {};
-        bool isGlyph = false; // It is drawn in many frames.
+        bool isGlyph = false; // Many frames draw the same path.
         bool operator==(const Path&) const = default;
     };
     struct Image {
@@ -84,7 +84,7 @@ struct Primitive {
     // its size or its colour is not worth keeping.
     enum class Motion : quint8 { Rests, Glides, Changes } motion = Motion::Rests;
 
-    QRectF bounds() const; // Of all that it paints.
+    QRectF bounds() const; // All that it paints lies inside.
     bool operator==(const Primitive& other) const;
 };
 using Primitives = std::vector<Primitive>;

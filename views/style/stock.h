@@ -45,7 +45,7 @@ public:
     const QPixmap* pixels(const Key& key) const;
     const QPixmap& add(const Key& key, const QPixmap& shape);
 
-    double pixelRatio = 1; // Of the window.
+    double pixelRatio = 1; // The window sets it.
 
 private:
     QHash<TextKey, Lettering> texts_;

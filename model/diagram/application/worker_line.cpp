@@ -12,7 +12,7 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr double lineWords = 13, stripHeightInLine = 26, lineInset = 4, betweenStrips = 6;
-// Of a strip, with its gap.
+// The result includes the gap to the next strip.
 constexpr double usualStrip = 126, widestStrip = 280, withUsualMarks = 227;
 
 // The switch shows a power cut, so only other faults need words.

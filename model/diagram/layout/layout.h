@@ -56,7 +56,7 @@ struct LayoutChoices {
     std::map<std::string, bool> opened; // Or closed, by the keys of the grid's handles.
     // The boxes of the window's units by key, if some were moved. A figure begins with them.
     std::map<std::string, Box> arrangement;
-    std::shared_ptr<const application::SideFile> sideFile; // Of a figure. It may be null.
+    std::shared_ptr<const application::SideFile> sideFile; // Only a figure may have one.
 };
 
 // The window or the page that a diagram is made for.

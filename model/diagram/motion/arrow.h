@@ -6,7 +6,7 @@
 
 namespace maqueta::diagram {
 
-inline constexpr double arrowMs = 600; // The time in which an arrow grows to its full length.
+inline constexpr double arrowMs = 900; // The time in which an arrow grows to its full length.
 
 struct Arrow {
     std::vector<Road> roads;          // None when the layout does not show the step's places.

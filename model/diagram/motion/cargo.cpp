@@ -121,7 +121,7 @@ Point placeOfRecord(std::size_t index, const RecordBand& band) {
 void addCopies(double part, const story::Step& step, const cluster::Picture& picture,
                const ControlPlaneLayout& plane, LeadIn& out) {
     constexpr std::size_t mostCopies = 8;
-    constexpr double flight = 0.42;
+    constexpr double flight = 0.42, allLanded = 0.94;
     const bool restores = step.actor.kind == story::DiagramPart::Kind::Snapshot;
     const auto* snapshot =
         base::findBy(picture.snapshots, &cluster::SnapshotPicture::number, step.actor.snapshot);
@@ -138,7 +138,7 @@ void addCopies(double part, const story::Step& step, const cluster::Picture& pic
     if (!restores) out.comingSnapshot = photo;
     for (std::size_t i = 0; i < copies.size(); ++i) {
         const double share = double(i) / double(std::max<std::size_t>(copies.size() - 1, 1));
-        const double begins = captionFirst + (1 - flight - captionFirst) * share;
+        const double begins = captionFirst + (allLanded - flight - captionFirst) * share;
         if (part <= begins) continue;
 
         const RecordCard* card =
@@ -153,7 +153,7 @@ void addCopies(double part, const story::Step& step, const cluster::Picture& pic
         out.cargo.push_back(
             {Cargo::Kind::Record,
              between(between(record, corner, along), between(corner, row, along), along), 0,
-             copies[i].name, copies[i].ns});
+             copies[i].name, copies[i].ns, flown >= 1});
     }
 }
 
@@ -190,7 +190,45 @@ void addReplication(double part, const cluster::Picture& picture, const Layout& 
     }
 }
 
+// The picture does not say which server the load balancer has chosen. So the way goes beyond it
+// only if a single API server runs.
+story::Way wayOfWaitingWrite(const cluster::Picture& picture) {
+    using enum cluster::ProcessKind;
+    const auto place = [](cluster::ProcessKind process, std::string machine = {}) {
+        return story::DiagramPart{.kind = story::DiagramPart::Kind::Process,
+                                  .machine = std::move(machine),
+                                  .process = process};
+    };
+    const auto serves = [](const cluster::ProcessPicture& each) {
+        return each.kind == ApiServer && each.running;
+    };
+
+    story::Way way{place(Client), place(LoadBalancer)};
+    if (std::ranges::count_if(picture.processes, serves) != 1) return way;
+
+    const cluster::MachinePicture& machine =
+        picture.machines[std::ranges::find_if(picture.processes, serves)->machine];
+    if (!machine.plugged) return way;
+
+    way.push_back(place(ApiServer, machine.spec.name));
+    if (const auto* member = picture.processOn(&machine, Etcd); member && member->running)
+        way.push_back(place(Etcd, machine.spec.name));
+    return way;
+}
+
 } // namespace
+
+LeadIn waitingWriteAt(double ms, const cluster::Picture& picture, const Layout& layout,
+                      Arrow& arrow) {
+    constexpr double travelMs = 900;
+    story::Step asks;
+    asks.ways = {wayOfWaitingWrite(picture)};
+    arrow = arrowOf(asks, picture, layout);
+    if (arrow.roads.empty()) return {};
+
+    arrow.drawn = partOfRoad(partBetween(ms, 0, travelMs), arrow.rests);
+    return {{{Cargo::Kind::WaitingWrite, arrow.roads.front().at(arrow.drawn)}}, {}};
+}
 
 double leadInMs(const story::Step& step, int captionCharacters) {
     constexpr double least = 1100, most = 2700, ofAction = 1500, forWeighing = 1400;

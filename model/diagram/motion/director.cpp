@@ -46,7 +46,7 @@ void Director::watch(const cluster::Transit& transit, double shown) {
                       .at = transit.sent,
                       .captionCharacters = cue->characters,
                       .holds = true};
-        film.wait = waits_.inForce(film_.simulatedAt(std::max(shown, film_.fixedEnd())));
+        film.wait = waitAt(shown);
         const double appears = film_.add(film, shown);
         cluster::Beat beat;
         beat.seq = transit.seq;
@@ -74,6 +74,12 @@ std::vector<Hop> Director::hopsTo(const cluster::Beat& beat) const {
     return hops;
 }
 
+// A request that gets no answer is a wait, too, and must last long enough to be seen.
+sim::Duration Director::waitAt(double shown) const {
+    if (const auto story = teller_.story(); story && story->awaitsAnswer()) return requestTimeout;
+    return waits_.inForce(film_.simulatedAt(std::max(shown, film_.fixedEnd())));
+}
+
 void Director::notePods(const cluster::Beat& beat) {
     if (beat.kind == cluster::BeatKind::PodDecided) decisions_.push_front(beat);
     if (decisions_.size() > mostDecisions) decisions_.pop_back();
@@ -84,7 +90,7 @@ void Director::notePods(const cluster::Beat& beat) {
 void Director::watch(const cluster::Beat& beat, double shown) {
     FilmBeat film{.seq = beat.seq, .at = beat.at};
     // A wait belongs to the gap before the beat, even when the beat ends it.
-    film.wait = waits_.inForce(film_.simulatedAt(std::max(shown, film_.fixedEnd())));
+    film.wait = waitAt(shown);
     waits_.see(beat);
     notePods(beat);
 
@@ -181,8 +187,7 @@ void Director::tell(const cluster::Beat& beat, const Cue* cue, double leadsFrom)
 }
 
 void Director::quietUntil(sim::Time until, double shown) {
-    const sim::Time from = film_.simulatedAt(std::max(shown, film_.fixedEnd()));
-    film_.quietUntil(until, waits_.inForce(from), shown);
+    film_.quietUntil(until, waitAt(shown), shown);
 }
 
 void Director::cutAfter(double movie) {

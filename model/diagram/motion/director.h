@@ -104,6 +104,7 @@ private:
     const Cue* cueAt(cluster::RecordSeq seq) const;
     void tell(const cluster::Beat& beat, const Cue* cue, double leadsFrom);
     void notePods(const cluster::Beat& beat);
+    sim::Duration waitAt(double shown) const;
     void addLeadIn(FilmBeat& film, const cluster::Beat& beat) const;
 
     MovieMap film_;

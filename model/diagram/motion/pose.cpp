@@ -93,6 +93,9 @@ private:
 
     // A pause freezes a cargo. With reduced motion, the arrow waits whole for its result.
     void arrow() {
+        if (!m_.step && m_.story && m_.story->awaitsAnswer() && m_.picture.etcdLeader < 0)
+            out_.leadIn = waitingWriteAt(m_.stillLife ? longestHopMs : age(*m_.story->action),
+                                         m_.picture, m_.layout, out_.arrow);
         if (!m_.step) return;
 
         out_.arrow = arrowOf(*m_.step, m_.picture, m_.layout);
@@ -177,7 +180,7 @@ private:
     // Timers that race while no leader is heard of, requests that wait for one, and clients that
     // wait before they ask again.
     void members() {
-        constexpr sim::Duration requestTimeout = sim::seconds(7); // 5 s + 2 * election timeout
+
         constexpr sim::Duration noticed = sim::milliseconds(200);
         constexpr int share = 4; // of the timeout: heartbeats come far more often than that
         const auto& processes = m_.picture.processes;

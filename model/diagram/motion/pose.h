@@ -40,6 +40,7 @@ struct PoseInput {
     const story::Step* step = nullptr; // The caption tells it.
     // The part of its lead-in that has passed. It stays at 1 afterwards, and is empty without one.
     std::optional<double> lead = {};
+    const story::Story* story = nullptr;
     bool pulses = true;
     bool routine = true; // Heartbeats and health checks are drawn one by one, or counted.
 };

@@ -76,6 +76,7 @@ struct DrawnShape {
     double share = 0;    // How full a bar is.
     bool dashed = false; // Marks a record that is not in effect, or a placeholder.
     std::vector<std::string> dropped = {}; // Texts that found no room.
+    bool awaitsPacket = false;             // Shown only once the packet has arrived.
 };
 
 struct DrawnLine {

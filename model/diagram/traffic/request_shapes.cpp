@@ -228,10 +228,15 @@ void addRequest(TrafficDraft& draft, const ToldRequest& told) {
 
     addRulesOnWay(draft, told);
     addPodAddresses(draft, told);
-    if (told.isOfRule()) addPickedMark(draft, *told.leg);
     if (told.isOfPacket() || told.event == Event::NoSuchAddress) addRanges(draft, *told.leg);
+
+    std::vector<DrawnShape>& shapes = draft.layout.shapes.shapes;
+    const std::size_t firstResult = shapes.size();
+    if (told.isOfRule()) addPickedMark(draft, *told.leg);
     addCloseUp(draft, told, road);
     addPacketWay(draft, told, road);
+    for (DrawnShape& result : std::span(shapes).subspan(firstResult))
+        result.awaitsPacket = road.points.size() > 1;
 }
 
 } // namespace maqueta::diagram

@@ -12,6 +12,6 @@ Part partOf(const diagram::Board& board, const diagram::Connector& connector);
 
 // In pixels: the width that the line of workers leaves to the controls at its right.
 inline constexpr int boardControlsWidth = 440;
-int boardControlsWidthIn(double view); // It is less in a narrow view.
+int boardControlsWidthIn(double view); // A narrow view gives them less.
 
 } // namespace maqueta::views

@@ -94,7 +94,19 @@ bool isSnapshotPointedAt(const Item& item) {
     return focus.contains(item.part) || focus.contains({.kind = Part::Kind::Shelf});
 }
 
+// The copies that have landed belong to it, so they fade into its rows.
+void drawComingSnapshot(Drawing& d, const CanvasScene& scene) {
+    const diagram::LeadIn& leadIn = scene.pose().leadIn;
+    d.box(toQt(leadIn.comingSnapshot), 10, d(Tone::Panel), d(Tone::Ink), d.look().stroke(1.6),
+          Qt::CustomDashLine);
+    for (const diagram::Cargo& copy : leadIn.cargo)
+        if (copy.hasLanded) drawCopyOfRecord(d, scene, copy);
+}
+
 void drawSnapshot(Drawing& d, const Item& item) {
+    if (!item.scene().pose().leadIn.comingSnapshot.empty())
+        return drawComingSnapshot(d, item.scene());
+
     const QRectF b = item.box;
     const auto* s = snapshotOf(item.scene().picture(), item.part.snapshot);
     if (!s) return;
@@ -120,6 +132,19 @@ void drawSnapshot(Drawing& d, const Item& item) {
 }
 
 } // namespace
+
+void drawCopyOfRecord(Drawing& d, const CanvasScene& scene, const diagram::Cargo& cargo) {
+    const double px = d.look().px(12);
+    QRectF sheet(0, 0, 9 * px, 1.9 * px);
+    sheet.moveCenter(toQt(cargo.at));
+    drawRecord(d, sheet, d(Tone::Ink), 1.8);
+
+    const QPointF sign(sheet.x() + px, sheet.center().y());
+    d.strokeAt(sign, hexagon({}, 0.45 * px),
+               workloadHue(scene.hueOf(cargo.ns, cargo.name), d.look().theme), 1.6);
+    d.label(sign + QPointF(0.9 * px, 0), toQString(cargo.name),
+            {.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .widest = 6.4 * px, .above = true});
+}
 
 void drawCamera(Drawing& d, const QRectF& box, const QString& text, const QColor& border) {
     Words words{.px = 13, .weight = semiBold, .ink = d(Tone::Ink)};
@@ -148,13 +173,17 @@ void addSnapshots(SceneItems& items, const diagram::ControlPlaneLayout& plane) {
                .spoken = spokenShelf,
                .corner = 10,
                .beyond = toQt(plane.camera)});
-    if (plane.photo.empty()) return;
 
-    const quint32 number = items.scene.picture().snapshots[plane.snapshot].number;
+    // Before the first snapshot, the item only keeps its place.
+    const Part part =
+        plane.photo.empty()
+            ? Part()
+            : Part{.kind = Part::Kind::Snapshot,
+                   .snapshot = items.scene.picture().snapshots[plane.snapshot].number};
     items.add(
-        {.key = QStringLiteral("snapshot %1").arg(number),
-         .part = {.kind = Part::Kind::Snapshot, .snapshot = number},
-         .box = toQt(plane.photo),
+        {.key = "snapshot",
+         .part = part,
+         .box = toQt(plane.photoPlace),
          .level = level::chip,
          .draw = drawSnapshot,
          .spoken = spokenSnapshot,

@@ -42,7 +42,7 @@ void FigureCanvas::showFigure(const Frame& frame, Paper paper) {
 
     const bool isInSight = seen().contains(qobject_cast<CanvasScene*>(scene())->extent());
     if (isAnother || (wasFitted && !isInSight)) fitPaper();
-    viewport()->update();
+    repaintGround();
 }
 
 void FigureCanvas::fitPaper() {
@@ -65,15 +65,14 @@ void FigureCanvas::resizeEvent(QResizeEvent* event) {
         fitPaper();
 }
 
-void FigureCanvas::drawBackground(QPainter* painter, const QRectF& rect) {
-
-    painter->fillRect(rect, colour(Tone::Line, Theme::Light));
+void FigureCanvas::drawGround(QPainter& painter, const QRectF& rect) {
+    painter.fillRect(rect, colour(Tone::Line, Theme::Light));
     if (!paper_.draw) return;
 
-    painter->save();
-    painter->fillRect(paper_.box.adjusted(-8, -8, 8, 8), colour(Tone::Panel, Theme::Light));
-    paper_.draw(*painter);
-    painter->restore();
+    painter.save();
+    painter.fillRect(paper_.box.adjusted(-8, -8, 8, 8), colour(Tone::Panel, Theme::Light));
+    paper_.draw(painter);
+    painter.restore();
 }
 
 void FigureCanvas::showMenu(const Part& part, const QPoint& at) {

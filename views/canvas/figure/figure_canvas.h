@@ -27,7 +27,7 @@ public:
     BoxCommands& commands() { return *commands_; }
 
 protected:
-    void drawBackground(QPainter* painter, const QRectF& rect) override;
+    void drawGround(QPainter& painter, const QRectF& rect) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:

@@ -91,7 +91,7 @@ QString keyOf(const Part& part) {
 
 DrawnPart drawnPartOf(const Item& item) {
     const Look& look = item.scene().look();
-    DrawnPart drawn{item.key, item.part, item.target(), {}, item.change};
+    DrawnPart drawn{item.key, item.part, item.target(), {}, item.change, item.level < level::dots};
     Drawing whole(drawn.primitives, look, item.strength());
     whole.tellWords(&item.scene().placer().words());
 

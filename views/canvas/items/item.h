@@ -13,8 +13,8 @@ class CanvasScene;
 
 // Above one another, from the ground up. Roads pass under a bridge, and messages with them.
 namespace level {
-inline constexpr double roads = 0, ground = 1, card = 2, chip = 3, pod = 4, token = 5, bridge = 6,
-                        onBridge = 7, glyph = 8, note = 9;
+inline constexpr double roads = 0, ground = 1, card = 2, chip = 3, pod = 4, token = 5,
+                        dots = token - 1e-6, bridge = 6, onBridge = 7, glyph = 8, note = 9;
 }
 
 // Where an item with units of its own lies in the scene.
@@ -36,7 +36,7 @@ struct ItemUnits {
 enum class Change : quint8 {
     Glides, // It also grows when it comes, and shrinks when it goes.
     Falls,  // The same, but it drops when it goes.
-    Fades,  // It is a layer, which has no place of its own.
+    Fades,  // A layer has no place of its own.
     Cuts    // It moves by itself, with the time of the film.
 };
 
@@ -48,7 +48,7 @@ struct Item {
     Part part = {};
     QRectF box = {};
     double level = level::ground;
-    std::size_t index = 0; // Of its machine, process or element.
+    std::size_t index = 0; // Its machine, process or element.
     std::function<void(Drawing&, const Item&)> draw = {};
     std::function<QString(const Item&)> spoken = {}; // Its name and state, for a screen reader.
     Question inFocus = {}; // Without it, a part is dimmed unless isLookedAt().
@@ -62,7 +62,7 @@ struct Item {
     QRectF beyond = {};   // What it draws well outside its box.
     QRectF power = {};    // Its switch.
     Change change = Change::Glides;
-    bool isStop = true;   // Of the Tab key, if it has a part.
+    bool isStop = true;   // The Tab key stops here, if it has a part.
     ItemUnits units = {}; // SceneItems sets it, and the next.
     const CanvasScene* owner = nullptr;
 
@@ -92,6 +92,7 @@ struct DrawnPart {
     QRectF box; // In scene units, as are the primitives.
     Primitives primitives;
     Change change = Change::Glides;
+    bool isBelowMotion = false; // All that moves by itself lies above it.
 };
 using DrawnParts = std::vector<DrawnPart>; // From the ground up.
 

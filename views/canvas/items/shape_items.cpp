@@ -6,6 +6,7 @@
 #include "views/style/texts.h"
 
 #include <algorithm>
+#include <cmath>
 
 namespace maqueta::views {
 namespace {
@@ -41,6 +42,8 @@ bool isShapeInFocus(const Item& item) {
 
 void drawShapeItem(Drawing& d, const Item& item) {
     using Shape = diagram::DrawnShape;
+    if (shapeOf(item).awaitsPacket && item.scene().pose().arrow.drawn < 1) return;
+
     const auto drawShape = [&](const Shape& shape) {
         drawListedShape(d, shape, colourOfHue(item.scene(), shape.hue),
                         item.scene().layout().fit.words);
@@ -56,7 +59,6 @@ void drawShapeItem(Drawing& d, const Item& item) {
 }
 
 void drawShapeLines(Drawing& d, const Item& item) {
-    const Frame& frame = item.scene().frame();
     const double words = item.scene().layout().fit.words;
     for (diagram::DrawnLine line : item.scene().layout().shapes.lines) {
         const double part = item.scene().pose().arrow.drawn;
@@ -67,8 +69,13 @@ void drawShapeLines(Drawing& d, const Item& item) {
         if (travels && part > 0 && !line.road.points.empty())
             d.dot(toQt(line.road.points.back()), words / 2, d(Tone::Panel), d(Tone::Ink), 3);
     }
+}
 
+void drawDotsOnLines(Drawing& d, const Item& item) {
+    const Frame& frame = item.scene().frame();
+    const double words = item.scene().layout().fit.words;
     if (!frame.film || frame.reducedMotion) return;
+
     for (const diagram::DrawnLine& line : item.scene().layout().shapes.lines)
         drawStreamDots(d, line, colourOfHue(item.scene(), line.hue), words,
                        frame.movieMs / std::max(1.0, frame.speed));
@@ -119,7 +126,10 @@ void addShapes(SceneItems& items) {
                    .beyond = squareAround(toQt(shape.tail.value_or(shape.box.centre())), 4),
                    .isStop = !shape.spoken.empty()});
     }
-    if (!list.lines.empty()) items.addMotion("lines", level::token, drawShapeLines);
+    if (list.lines.empty()) return;
+
+    items.addMotion("lines", std::nextafter(level::dots, 0.0), drawShapeLines);
+    items.addMotion("dots on lines", level::token, drawDotsOnLines);
 }
 
 } // namespace maqueta::views

@@ -19,7 +19,7 @@ constexpr double lineWidth = 4, headLength = 13, headWidth = 17;
 void drawArrow(Drawing& d, const Item& item) {
     const diagram::Arrow& arrow = item.scene().pose().arrow;
     if (arrow.roads.empty()) return;
-    const bool missing = item.scene().frame().step->missing;
+    const bool missing = item.scene().frame().step && item.scene().frame().step->missing;
     const QColor ink = d(missing ? Tone::Failed : Tone::Ink);
     for (const diagram::Road& whole : arrow.roads) {
         const diagram::Road road = whole.upTo(arrow.drawn);
@@ -48,8 +48,10 @@ void drawArrow(Drawing& d, const Item& item) {
 
 void drawArrowLabel(Drawing& d, const Item& item) {
     const diagram::Arrow& arrow = item.scene().pose().arrow;
-    if (arrow.roads.empty() || arrow.drawn < 0.5 || item.scene().frame().leadsIn()) return;
-    const story::Step& step = *item.scene().frame().step;
+    const Frame& frame = item.scene().frame();
+    if (!frame.step || arrow.roads.empty() || arrow.drawn < 0.5 || frame.leadsIn()) return;
+
+    const story::Step& step = *frame.step;
     const QString text = sentenceText(step.label);
     if (text.isEmpty()) return;
     const QColor ink = d(step.missing ? Tone::Failed : Tone::Ink);
@@ -83,23 +85,8 @@ void drawWordsOfCargo(Drawing& d, const CanvasScene& scene, QPointF at, const QS
     d.label(pill.center(), text, words);
 }
 
-void drawCopyOfRecord(Drawing& d, const CanvasScene& scene, const diagram::Cargo& cargo) {
-    const double px = d.look().px(12);
-    QRectF sheet(0, 0, 9 * px, 1.9 * px);
-    sheet.moveCenter(toQt(cargo.at));
-    drawRecord(d, sheet, d(Tone::Ink), 1.8);
-
-    const QPointF sign(sheet.x() + px, sheet.center().y());
-    d.strokeAt(sign, hexagon({}, 0.45 * px),
-               workloadHue(scene.hueOf(cargo.ns, cargo.name), d.look().theme), 1.6);
-    d.label(sign + QPointF(0.9 * px, 0), toQString(cargo.name),
-            {.px = 12, .weight = semiBold, .ink = d(Tone::Ink), .widest = 6.4 * px, .above = true});
-}
-
 void drawOneCargo(Drawing& d, const CanvasScene& scene, const diagram::Cargo& cargo) {
     using enum diagram::Cargo::Kind;
-    const story::Step& step = *scene.frame().step;
-    const cluster::PodPicture* pod = scene.picture().pod(step.pod.ns, step.pod.name);
     const QPointF at = toQt(cargo.at);
     if (cargo.burst > 0) return drawLostMessage(d, at, cargo.burst);
     if (cargo.kind == Record) return drawCopyOfRecord(d, scene, cargo);
@@ -108,6 +95,12 @@ void drawOneCargo(Drawing& d, const CanvasScene& scene, const diagram::Cargo& ca
                                 Tone::Ink);
     if (cargo.kind == Vote)
         return drawWordsOfCargo(d, scene, at, CanvasText::tr("vote"), d(Tone::Leader), Tone::Panel);
+    if (cargo.kind == WaitingWrite)
+        return drawWordsOfCargo(d, scene, at, CanvasText::tr("your request waits"), d(Tone::Panel),
+                                Tone::Failed);
+
+    const story::Step& step = *scene.frame().step;
+    const cluster::PodPicture* pod = scene.picture().pod(step.pod.ns, step.pod.name);
     if (cargo.kind == Label || !pod)
         return drawWordsOfCargo(d, scene, at, sentenceText(step.label), d(Tone::Panel), Tone::Ink);
 
@@ -120,9 +113,7 @@ void drawOneCargo(Drawing& d, const CanvasScene& scene, const diagram::Cargo& ca
 
 void drawCargo(Drawing& d, const Item& item) {
     const diagram::LeadIn& leadIn = item.scene().pose().leadIn;
-    if (!leadIn.comingSnapshot.empty())
-        d.box(toQt(leadIn.comingSnapshot), 6, d(Tone::Panel), d(Tone::Ink), d.look().stroke(1.6),
-              Qt::CustomDashLine);
+
     if (const auto& ballot = leadIn.ballot) {
         const double px = d.look().px(12);
         const bool hasTwoLines = ballot->chip.h > 2 * px + 12;

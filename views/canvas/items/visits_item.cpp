@@ -324,7 +324,7 @@ void drawLostVisit(Drawing& d, QPointF at) {
 // clear of the words that lie below their level.
 void addVisits(SceneItems& items) {
     if (items.scene.frame().options().pageWidth == 0)
-        items.addMotion("visits", std::nextafter(level::token, 0.0), drawVisits);
+        items.addMotion("visits", level::dots, drawVisits);
 }
 
 } // namespace maqueta::views
