@@ -93,6 +93,26 @@ Json waitingResizesOf(const api::ClusterView& view) {
     return waiting;
 }
 
+Json diagnosesOf(const cluster::Picture& picture) {
+    const auto nameOf = [](const api::ObjectId& id) {
+        return Json{{"kind", id.kind}, {"namespace", id.ns}, {"name", id.name}};
+    };
+
+    Json all = Json::array();
+    for (const cluster::Diagnosis& each : picture.diagnoses) {
+        Json& out = all.emplace_back(nameOf(each.object));
+        out["reason"] = each.cause.word;
+        out["cause"] = each.cause.plain.text();
+        out["evidence"] = each.evidence.text();
+        out["advice"] = each.advice.text();
+        if (each.field.pointer.empty()) continue;
+
+        out["field"] = nameOf(each.field.object);
+        out["field"]["path"] = each.field.path();
+    }
+    return all;
+}
+
 // What the model leaves out of what people asked for.
 Json remarksOf(const store::Root& root) {
     Json remarks = Json::array();
@@ -204,6 +224,7 @@ Json summaryOf(const history::History& history, const RunFacts& run) {
                 {"placement", placementOf(picture)},
                 {"kept_kinds", kept},
                 {"remarks", remarksOf(root)},
+                {"diagnoses", diagnosesOf(picture)},
                 {"resizing", waitingResizesOf(root)},
                 {"assumed", assumedOf(world, picture)},
                 {"refused", refused},
@@ -264,6 +285,19 @@ void keepWithinLines(Json& json) {
     if (json.is_string()) json = oneLine(json.get_ref<const std::string&>());
     if (json.is_structured())
         for (Json& part : json) keepWithinLines(part);
+}
+
+void printDiagnosis(const Json& diagnosis) {
+    const auto text = [&](const char* key) { return diagnosis[key].get<std::string>(); };
+    print(stdout, "\n%s %s fails: %s (%s)\n", text("kind").c_str(), pathOf(diagnosis).c_str(),
+          text("cause").c_str(), text("reason").c_str());
+    for (const char* key : {"evidence", "advice"})
+        if (!text(key).empty()) print(stdout, "  %s\n", text(key).c_str());
+    if (!diagnosis.contains("field")) return;
+
+    const Json& field = diagnosis["field"];
+    print(stdout, "  See %s of the %s %s.\n", field["path"].get<std::string>().c_str(),
+          field["kind"].get<std::string>().c_str(), field["name"].get<std::string>().c_str());
 }
 
 void printWorkloads(const Json& workloads) {
@@ -337,6 +371,7 @@ void printSummary(const Json& summary) {
     for (const auto& [kind, count] : s["kept_kinds"].items())
         print(stdout, "  %d of kind %s: %s\n", count.get<int>(), kind.c_str(),
               api::remarkOnKind(api::findKindByWord(kind)).text().c_str());
+    for (const Json& diagnosis : s["diagnoses"]) printDiagnosis(diagnosis);
     printAssumed(s["assumed"]);
     for (const Json& c : summary.value("commands", Json::array())) {
         const std::string end =

@@ -8,6 +8,7 @@
 #include "cluster/defaults.h"
 #include "document/side_file_text.h"
 #include "picture/picture.h"
+#include "picture/words/pod_refusal.h"
 
 #include <algorithm>
 #include <set>
@@ -53,15 +54,12 @@ bool hasSettled(const cluster::Picture& picture) {
            });
 }
 
-// Whether the scheduler's message names a problem that another worker would fix. A new worker
+// Whether another worker would help. A new worker
 // does not help a DaemonSet's pod, which belongs to one node.
 bool waitsForRoom(const cluster::PodPicture& pod) {
     if (pod.machine >= 0 || api::info(pod.workloadKind).workload.pods == api::Pods::OnePerNode)
         return false;
-    return std::ranges::any_of(
-        std::array{"Insufficient cpu", "Insufficient memory", "Too many pods", "anti-affinity",
-                   "free ports"},
-        [&](const char* words) { return pod.message.find(words) != std::string::npos; });
+    return pod.trouble && needsAnotherNode(*pod.trouble);
 }
 
 // Each waiting pod gets a worker of its own, up to a few. Beyond that the workers are larger.

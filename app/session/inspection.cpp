@@ -22,6 +22,7 @@
 #include "picture/picture.h"
 #include "picture/pod_table.h"
 #include "picture/words/workload_trouble.h"
+#include "story/judging/cluster_checks.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/words.h"
 #include "views/glossary/glossary.h"
@@ -207,6 +208,18 @@ private:
                 out_.problems.insert(quota ? 0 : out_.problems.size(), says);
         }
     }
+    // The cause stands first already, unless it is that of a Service.
+    void diagnosis(const application::ObjectId& id) {
+        const cluster::Diagnosis* found = picture_.diagnosisOf(id);
+        if (!found) return;
+        if (out_.problems.isEmpty()) trouble(found->cause, {});
+
+        QString& told = out_.problems.first();
+        for (const base::Sentence* each : {&found->evidence, &found->advice})
+            if (const QString text = views::sentenceText(*each); !told.contains(text))
+                told += '\n' + text;
+        if (!found->field.pointer.empty()) told += '\n' + q(found->field.text());
+    }
     void trouble(const cluster::Trouble& found, const QString& detail) {
         if (found.empty()) return;
         out_.problems << views::troubleText(found) + (detail.isEmpty() ? detail : '\n' + detail);
@@ -295,6 +308,7 @@ private:
         beats([&](const Beat& b) { return b.object == text; });
         yaml(reference);
         problems(views::idOf(reference));
+        diagnosis(views::idOf(reference));
     }
 
     void visitors() {
@@ -321,6 +335,8 @@ private:
             trouble(found, why == views::sentenceText(found.plain) ? QString() : why);
         row(tr("Phase"), p->onlyRunning ? tr("unknown to the API, still running") : q(p->phase));
         if (!why.isEmpty() && out_.problems.isEmpty()) row(tr("Why"), why);
+        if (p->look == cluster::PodLook::Unknown && !story::patienceOf(*p))
+            row(tr("Eviction"), tr("never: it tolerates an unreachable node"));
         if (const std::int64_t version = picture_.versionOf(*p); version > 0)
             row(tr("Revision"), QStringLiteral("rev %1").arg(version));
         if (!p->ip.empty()) row(tr("Address"), p->ip);

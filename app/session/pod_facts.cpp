@@ -62,9 +62,17 @@ private:
         out.word = status.state.type == StateType::Running ? QStringLiteral("Running")
                    : status.state.reason.empty()           ? QStringLiteral("Waiting")
                                                            : toQString(status.state.reason);
-        out.plain = picture.state == cluster::ContainerPicture::State::Failed
-                        ? views::sentenceText(cluster::plainFailure(evidence(), pod_, c, status))
-                        : views::containerState(picture.state);
+        out.plain =
+            picture.state == cluster::ContainerPicture::State::Failed
+                ? views::sentenceText(cluster::plainFailure(evidence(), pod_, c, status).plain)
+                : views::containerState(picture.state);
+        const cluster::MachinePicture* node = picture_.machineAt(shown_.machine);
+        if (picture.state == cluster::ContainerPicture::State::Ready &&
+            !(node && node->on && node->ready)) {
+            out.container.state = cluster::ContainerPicture::State::Waiting;
+            out.plain = QCoreApplication::translate("Inspection", "last reported as ready");
+        }
+
         const PodContainer of{base::Ref<const api::Pod>(&pod_), c.name.str()};
         out.command = command(c);
         out.probes = probes(c, status, of);

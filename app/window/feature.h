@@ -10,6 +10,7 @@
 #include "views/timeline/timeline_lane.h"
 
 #include <QMainWindow>
+#include <functional>
 
 namespace maqueta::app {
 
@@ -19,6 +20,7 @@ struct Display {
     views::TimelineState timeline;
     views::CaptionStrip::Counts counts = views::CaptionStrip::Counts::Beats;
     QString offer = {}; // The text of a button behind the caption.
+    std::function<void()> takeOffer = {};
     std::optional<RunInfo> progress = {};
 
     // Replaces the caption, with its counter and its button.
@@ -26,6 +28,7 @@ struct Display {
         frame.caption = caption;
         counts = views::CaptionStrip::Counts::Beats;
         offer.clear();
+        takeOffer = {};
     }
 };
 

@@ -13,6 +13,7 @@
 #include "app/window/course/recording/recording_connections.h"
 #include "app/window/course/results/results_connections.h"
 #include "app/window/editing/editor_connections.h"
+#include "app/window/editing/remedy_offer.h"
 #include "app/window/files/file_commands.h"
 #include "app/window/frame/appearance.h"
 #include "app/window/frame/search.h"
@@ -30,6 +31,7 @@ void addFeatures(Workspace& workspace) {
     new TimeControls(workspace);
     auto* objects = new ObjectActs(workspace);
     new EditorConnections(workspace, *objects);
+    new RemedyOffer(workspace);
     new FileCommands(workspace, *objects);
     new ClientCommands(workspace);
     new TrafficActs(workspace);

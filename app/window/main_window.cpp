@@ -84,6 +84,11 @@ void MainWindow::compose() {
     w.caption = new views::CaptionStrip(centre);
     connect(w.canvas, &views::CanvasView::dragExplained, w.caption,
             &views::CaptionStrip::setDragLabel);
+    connect(w.caption, &views::CaptionStrip::offerTaken, this, [this] {
+        if (QAction* skip = registry().action("skipWait"); skip->isEnabled())
+            return skip->trigger();
+        if (const auto take = takeOffer_) take(); // A copy, because it brings a new offer.
+    });
     running_ = new views::RunStrip(w.caption);
     w.timeline = new views::TimelineBar(centre);
     w.question = new views::QuestionBar(w.timeline);
@@ -146,6 +151,7 @@ void MainWindow::showMoment() {
                                                    : views::Caption{});
     captionStrip()->setOffer(moment->maySkipWait ? registry().action("skipWait")->text()
                                                  : display.offer);
+    takeOffer_ = display.takeOffer;
     timeline()->setState(display.timeline);
     showProgress(display.progress);
     workspace_.registry->updateEnabled();

@@ -54,6 +54,7 @@ private:
     Session session_;
     Workspace workspace_;
     views::RunStrip* running_ = nullptr;
+    std::function<void()> takeOffer_; // For the button behind the caption.
     qint64 spacePressed_ = 0;
 };
 

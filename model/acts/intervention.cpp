@@ -130,6 +130,7 @@ ActEffect effectOf(const Intervention& act) {
                 LoadSnapshot, RestoreSnapshot>(act))
         return ActEffect::OwnBeat;
     if (isAnyOf<RemoveWorker>(act)) return ActEffect::RemovesWorker;
+    if (isAnyOf<ExecInContainer>(act)) return ActEffect::RunsCommand;
     if (isAnyOf<SetUsage>(act)) return ActEffect::LoadChanges;
     if (const auto* visitors = std::get_if<SetVisitors>(&act))
         return visitors->perSecond == 0 ? ActEffect::VisitorsLeave : ActEffect::VisitorsCome;

@@ -350,7 +350,8 @@ enum class ActEffect : std::uint8_t {
     ProgramChanges, // It crashes, slows down or recovers.
     Repairs,        // It has no beat of its own.
     Resizes,
-    RemovesWorker
+    RemovesWorker,
+    RunsCommand // What a command brings about has beats of its own.
 };
 ActEffect effectOf(const Intervention& act);
 

@@ -387,10 +387,6 @@ Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& 
     }
     addLabel(b, act);
     addDrainedNode(b, act, storeRoot());
-    std::int64_t lost = 0;
-    for (const VisitorGroup& group : traffic()->groups)
-        if (group.wish.perSecond > 0) lost += group.all.timedOut + group.all.refused;
-    if (lost > 0) b.fields.emplace_back(field::lost, lost);
     // A refused act must leave no mark, not even a beat: it is tried on a copy first, which costs a
     // few counts. A request that is in order needs no trial, and there the copy would hold all
     // requests that wait.
@@ -405,6 +401,7 @@ Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& 
     const auto* connection = std::get_if<ConnectToPod>(&act);
     const bool isThroughKubectl = connection && connection->way != ConnectToPod::Way::Outside;
     if (!continuesSession(act) && !isThroughKubectl) real.setCause(real.beat(std::move(b)));
+    real.visits().noteAction();
     const Status status = std::visit(Actor(real, number), act);
     if (!isRequest(act)) real.reporter().watchWrites();
     return status;

@@ -1,5 +1,6 @@
 #include "images/catalogue.h"
 
+#include "base/strings.h"
 #include "base/terminal/shell_words.h"
 #include "images/reference.h"
 #include "images/roots.h"
@@ -167,6 +168,22 @@ std::string whyNotPublished(std::string_view reference) {
     const std::string_view meant = officialNameMeantBy(name);
     if (meant.empty()) return {};
     return opening + "repository \"" + name + "\", but it knows \"" + std::string(meant) + "\".";
+}
+
+std::string referenceMeantBy(std::string_view reference) {
+    const std::string lower = base::lowerCase(reference);
+    const Reference parts = splitReference(lower);
+    const std::string_view typo = officialNameMeantBy(repositoryName(parts));
+    const Repository* row = rowNamed(typo.empty() ? repositoryName(parts) : std::string(typo));
+    if (!row) return {};
+
+    std::string meant = parts.host.empty() ? "" : std::string(parts.host) + '/';
+    meant += typo.empty() ? parts.path : typo;
+    if (!mayExist(parts.tag, row->versions))
+        meant.append(":").append(row->versions.prefix).append(row->versions.latest);
+    else if (!parts.tag.empty())
+        meant.append(":").append(parts.tag);
+    return meant == reference ? "" : meant;
 }
 
 shell::http::Response standInPage(std::string_view pod, std::string_view image) {

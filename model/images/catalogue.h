@@ -42,6 +42,10 @@ std::vector<std::string_view> passwordsOf(std::string_view reference);
 // It is empty for an image that exists or may exist.
 std::string whyNotPublished(std::string_view reference);
 
+// Returns a reference that exists, and that is probably meant by one that does not. It may be
+// empty.
+std::string referenceMeantBy(std::string_view reference);
+
 // A program that the model assumes answers every request with this page.
 shell::http::Response standInPage(std::string_view pod, std::string_view image);
 

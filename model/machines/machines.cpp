@@ -41,6 +41,19 @@ bool Machines::linked(network::MachineId a, network::MachineId b) const {
            carrier_.fabric.stillArrives(b, a) == network::Loss::None;
 }
 
+bool Machines::hasOtherCopy(network::ProcessId member) const {
+    const auto revisionOf = [&](network::ProcessId id) {
+        const auto* folder = dataFolders_.byProcess.find(id.value);
+        const bool isFounder = folder && (*folder)->founded == clusterOf(id) && !isApart(id);
+        return isFounder ? (*folder)->foundedAt : 0;
+    };
+    if (revisionOf(member) == 0) return false;
+
+    for (const network::ProcessId first : processesOf(ProcessKind::Etcd))
+        if (revisionOf(first) != 0) return revisionOf(first) != revisionOf(member);
+    return false;
+}
+
 bool Machines::canConnect(network::MachineId a, network::MachineId b) const {
     return linked(a, b) && !carrier_.fabric.losesAll(a, b) && !carrier_.fabric.losesAll(b, a);
 }

@@ -110,6 +110,9 @@ public:
     bool isApart(network::ProcessId member) const {
         return clusterOf(member) != etcdClusterId() && clusterOf(member) != 0;
     }
+    // Members that were restored with the same list of peers form one cluster, whatever their data.
+    // The first of them is the measure.
+    bool hasOtherCopy(network::ProcessId member) const;
     bool isManagedByHand(std::uint64_t raftId) const { return etcd_.byHand.contains(raftId); }
     const auto& reservedIds() const { return etcd_.reservedIds; }
     bool hasAlarm() const;

@@ -200,6 +200,9 @@ struct DataFolder {
     std::optional<store::Root>
         replaced; // What readers got until now, while the member starts from other data.
     std::int64_t fileBytes = 0;
+    // The cluster that it has founded from a snapshot, and the revision of that snapshot.
+    std::uint64_t founded = 0;
+    std::int64_t foundedAt = 0;
 };
 
 struct DataFoldersState {

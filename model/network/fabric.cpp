@@ -70,6 +70,10 @@ Trouble Fabric::troubleOf(MachineId from, MachineId to) const {
     return sum;
 }
 
+MachineId Fabric::troubledEnd(MachineId from, MachineId to) const {
+    return troubles_.find(pairKey(from, {})) ? from : to;
+}
+
 bool Fabric::losesAll(MachineId from, MachineId to) const {
     return from != to && !troubles_.empty() && troubleOf(from, to).lossPerMillion == 1'000'000;
 }

@@ -64,6 +64,9 @@ public:
     // Troubles the way of all messages from `from` to `to`; an invalid id stands for every machine.
     void trouble(MachineId from, MachineId to, const Trouble& trouble);
     void healTroubles() { troubles_.clear(); }
+    Trouble troubleOf(MachineId from, MachineId to) const;
+    // Returns the machine on whose cable that trouble is, or `to` if it is only between the two.
+    MachineId troubledEnd(MachineId from, MachineId to) const;
     // Whether trouble on the way loses every packet.
     bool losesAll(MachineId from, MachineId to) const;
 
@@ -86,7 +89,7 @@ private:
         sim::Time busyUntil;
         sim::Time lastArrival; // of the stream
     };
-    Trouble troubleOf(MachineId from, MachineId to) const;
+
     Delivery sendTroubled(std::uint64_t way, const Trouble& trouble, Delivery usual,
                           std::size_t bytes, Carriage carriage, sim::Time now, sim::Rng& rng);
     void keepOrder(std::uint64_t way, bool troubled, Delivery& delivery, sim::Time now);

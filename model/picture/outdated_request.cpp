@@ -58,6 +58,12 @@ bool hasLostItsCause(const RequestLeg& leg, const traffic::Known& known,
         return isAllowed(leg, known.policies, view);
 
     const traffic::Service* service = known.rules.find(leg.serviceNs, leg.service);
+    if (base::isAmong(leg.cause, {"loopback", "shared-label"})) {
+        const auto isCalled = [&](const traffic::Endpoint& each) {
+            return each.address.text() == leg.toAddress;
+        };
+        return hasReadyPod(service) && std::ranges::none_of(service->endpoints, isCalled);
+    }
     if (leg.cause == "target-port")
         return hasReadyPod(service) && !hasBackendPort(service, leg.toPort);
     return base::isAmong(leg.cause, {"no-selector", "no-pod", "not-ready", "not-listed"}) &&

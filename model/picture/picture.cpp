@@ -117,6 +117,13 @@ const RecordPicture* Picture::toldRecord() const {
     return base::findBy(records, &RecordPicture::isTold, true);
 }
 
+const Diagnosis* Picture::diagnosisOf(const api::ObjectId& object) const {
+    const PodPicture* own = object.kind == "Pod" ? pod(object.ns, object.name) : nullptr;
+    if (own && troubleOf(*own).empty()) return nullptr;
+    return base::findBy(diagnoses, &Diagnosis::object,
+                        own ? api::ObjectId{own->workloadKind, own->ns, own->workload} : object);
+}
+
 VisitsPicture Picture::visits(std::string_view name) const {
     VisitsPicture all;
     for (const VisitorsPicture& each : visitors) {
@@ -126,6 +133,7 @@ VisitsPicture Picture::visits(std::string_view name) const {
         all.p99 = std::max(all.p99, each.p99.value_or(sim::Duration{}));
         all.lately.answered += each.lately.answered;
         all.lately.failed += each.lately.failed;
+        all.lately.period = each.lately.period;
     }
     return all;
 }

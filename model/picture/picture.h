@@ -14,6 +14,7 @@
 #include "machines/timeouts.h"
 #include "network/address.h"
 #include "picture/claim_picture.h"
+#include "picture/diagnosis/diagnosis.h"
 #include "picture/machine_picture.h"
 #include "picture/pod_picture.h"
 #include "picture/queue_picture.h"
@@ -57,6 +58,7 @@ struct ProcessPicture {
     // etcd only
     Membership membership = Membership::None;
     bool heard = false;         // by the leader
+    bool hasOtherCopy = false;  // It was restored from another snapshot than an earlier member.
     bool isApart = false;       // Its data is that of another cluster.
     bool awaitsRestore = false; // It gets the snapshot when its machine has power.
     std::string state;          // StateLeader, StateFollower, StateCandidate, StatePreCandidate
@@ -155,7 +157,9 @@ struct Picture {
     std::vector<VisitorsPicture> visitors;
     std::vector<RequestLeg> request; // that somebody follows, as far as it has got
     bool requestIsOutdated = false;  // It has failed, but its cause is gone. `request` is empty.
-    std::vector<RolloutPicture> rollouts; // that are on their way
+    std::optional<ServicePing> servicePing; // The last one, for a while.
+    std::vector<Diagnosis> diagnoses;       // Workloads come first.
+    std::vector<RolloutPicture> rollouts;   // that are on their way
     std::vector<SnapshotPicture> snapshots;
     std::vector<FaultPicture> faults;
     std::vector<DrainPicture> drains;                            // that have not ended
@@ -216,6 +220,8 @@ struct Picture {
     // The autoscaler that steers a workload; nullptr when none does.
     const AutoscalerPicture* autoscalerOf(std::string_view kind, std::string_view ns,
                                           std::string_view name) const;
+    // A pod has that of its workload. Null for what does not fail.
+    const Diagnosis* diagnosisOf(const api::ObjectId& object) const;
     const ServicePicture* service(std::string_view ns, std::string_view name) const;
     const RouterPicture* router(std::string_view kind, std::string_view ns,
                                 std::string_view name) const;

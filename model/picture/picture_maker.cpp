@@ -12,6 +12,7 @@
 #include "controllers/autoscaling/node_groups.h"
 #include "controllers/autoscaling/scale_rules.h"
 #include "controllers/controller_manager.h"
+#include "picture/diagnosis/diagnosis_maker.h"
 #include "picture/health_maker.h"
 #include "picture/traffic_picture_maker.h"
 #include "picture/workload_picture_maker.h"
@@ -73,6 +74,7 @@ public:
         paintHealth(w_, picture_);
         picture_.queue = queueOf(w_);
         picture_.drains = drainsOf(w_);
+        paintDiagnoses(w_, api::ClusterView(root_), known->rules, picture_);
         return std::move(picture_);
     }
 
@@ -114,6 +116,7 @@ private:
         out.membership = view.membership;
         out.heard = view.answers;
         out.isApart = w_.isApart(out.id);
+        out.hasOtherCopy = w_.hasOtherCopy(out.id);
         out.awaitsRestore = w_.awaitsRestore(out.id);
         if (!p.running) return;
         const store::Member& m = w_.member(p);
@@ -190,6 +193,8 @@ private:
                 if (!memory) continue;
 
                 scaler.lastSum = pictureOfSum(memory->lastSum);
+                scaler.measuredFrom = memory->measuredFrom;
+                scaler.awaitsNewPods = !memory->measuredSince;
                 addWait(scaler, *memory, state.options.horizontal.downscaleStabilization);
             }
         }

@@ -5,6 +5,7 @@
 #include "picture/labels_picture.h"
 #include "sim/time.h"
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <memory>
@@ -35,16 +36,64 @@ struct ContainerPicture {
     Role role = Role::Main;
     State state = State::Waiting;
     std::int32_t restarts = 0;
-    bool outOfMemory = false; // The last run ended with OOMKilled.
+
     friend bool operator==(const ContainerPicture&, const ContainerPicture&) = default;
 };
 
 // A problem, short enough for a box in the diagram. Both fields are empty when there is none.
 struct Trouble {
+    // The causes that have advice of their own (diagnosis/).
+    enum class Cause : std::uint8_t {
+        Other,
+        // The Scheduler's filters.
+        Scheduler,
+        Gate,
+        NoClaim,
+        NoVolume,
+        Labels,
+        OtherNode,
+        Affinity,
+        AntiAffinity,
+        Spread,
+        HostPort,
+        Room,
+        // The kubelet.
+        Data,
+        DataHasCome, // It was missing when the kubelet last tried.
+        Image,
+        ImagePolicy,
+        Root,
+        Ends,
+        Command,
+        OutOfMemory,
+        Crash,
+        StartupProbe,
+        LivenessProbe,
+        ReadinessProbe,
+        // The API server, and the autoscaler.
+        Account,
+        PriorityClass,
+        RuntimeClass,
+        Quota,
+        QuotaNeeds,
+        PodSecurity,
+        LimitRange,
+        AutoscalerNeeds,
+        // A Service.
+        Selector,
+        TargetPort,
+        SharedLabel,
+        Loopback
+    };
+
     std::string word = {};     // Kubernetes' word: "Pending", "CrashLoopBackOff".
     base::Sentence plain = {}; // In plain words: "no node has 8 CPUs free".
 
+    std::vector<Cause> causes = {}; // Nodes may refuse a pod for different ones.
+    std::string container = {};     // Empty unless the cause is in one container.
+
     bool empty() const { return word.empty(); }
+    bool has(Cause cause) const { return std::ranges::find(causes, cause) != causes.end(); }
     friend bool operator==(const Trouble& a, const Trouble& b) {
         return a.word == b.word && a.plain.text() == b.plain.text();
     }

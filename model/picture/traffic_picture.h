@@ -40,10 +40,7 @@ struct ServicePicture {
     std::string balancer = {};                   // The address of its load balancer.
     bool localOutside = false;                   // externalTrafficPolicy: Local
     std::vector<EndpointPicture> endpoints = {}; // The first 32.
-    // A target port on which its Ready pods do not listen, or 0, and the ports on which they do.
-    std::int32_t closedPort = 0;
-    std::string openPorts = {};
-    std::vector<std::string> targetPorts = {}; // One for each of `ports`: "8080", or a name.
+    std::vector<std::string> targetPorts = {};   // One for each of `ports`: "8080", or a name.
 
     bool leadsTo(std::string_view podNs, std::string_view workload) const;
     friend bool operator==(const ServicePicture&, const ServicePicture&) = default;
@@ -53,13 +50,15 @@ struct ServicePicture {
 using RouterPicture = traffic::RouterOutline;
 using RouterLine = traffic::RouterLine;
 
-// The visits of the last ten seconds. Whatever says that visits fail, or how many, reads this.
+// How visits fare now: in the last ten seconds, or since a loss began or ended. Whatever says that
+// visits fail, or how many, reads this.
 struct VisitSummary {
     enum class Failing : std::uint8_t { None, Some, Most, All };
-    static constexpr sim::Duration period = sim::seconds(10);
+    static constexpr sim::Duration longestPeriod = sim::seconds(10);
 
     std::int64_t answered = 0;
     std::int64_t failed = 0; // A visit counts as soon as it is lost, before its visitor gives up.
+    sim::Duration period = longestPeriod;
 
     std::int64_t total() const { return answered + failed; }
     std::int64_t answeredOfThousand() const {
@@ -82,8 +81,6 @@ struct VisitorsPicture {
     std::optional<sim::Duration> p99;
     VisitSummary lately = {};
     FlowLog flows = {}; // Where the visits went.
-    sim::Time lastLostVisit = {};
-    LastLosses lastLosses = {};
 };
 
 // All groups of visitors together.

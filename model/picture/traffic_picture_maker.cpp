@@ -11,8 +11,7 @@
 #include "picture/outdated_request.h"
 #include "picture/workload_picture_maker.h"
 #include "visits/day_curve.h"
-#include "visits/request_facts.h"
-#include "visits/way.h"
+#include "visits/exchanges/exchange.h"
 
 #include <algorithm>
 
@@ -125,50 +124,6 @@ RequestLeg seenAt(RequestLeg leg, sim::Time now) {
     return leg;
 }
 
-VisitSummary summaryOf(const VisitorGroup& group, sim::Time now) {
-    VisitSummary out{.answered = group.lately(now).answered};
-    for (const auto& second : group.flows.seconds) {
-        if (now - second->ended >= VisitSummary::period) continue;
-
-        for (const FlowSecond::Flow& flow : second->flows)
-            if (flow.step.end != FlowEnd::Served) out.failed += flow.visits;
-    }
-    return out;
-}
-
-// One Ready pod stands for all. A pod that listens nowhere hangs or starts, which is another
-// matter.
-void addClosedPort(const traffic::Service& service, const api::ClusterView& view,
-                   const WorldDataplane& dataplane, ServicePicture& out) {
-    for (const traffic::ServicePort& port : service.ports) {
-        const auto ready = std::ranges::find_if(port.backends, [&](const traffic::Backend& each) {
-            return service.endpoints[each.endpoint].ready;
-        });
-        if (port.protocol != "TCP" || ready == port.backends.end()) continue;
-
-        const auto [ns, name] = base::cut(service.endpoints[ready->endpoint].target, '/');
-        const api::Pod* pod = view.get<api::Pod>(ns, name);
-        if (!pod || dataplane.listens(*pod, tcpPort(ready->port))) continue;
-
-        out.openPorts = openPortsOf(*pod, dataplane);
-        out.closedPort = out.openPorts.empty() ? 0 : ready->port;
-        return;
-    }
-}
-
-void paintServices(const Signs& signs, const traffic::Rules& rules, const api::ClusterView& view,
-                   const World& world, Picture& picture) {
-    for (const ServicePicture& service : signs.services) {
-        if (!picture.scope.shows(service.ns, api::isAddOn("Service", service.ns, service.name)))
-            continue;
-
-        picture.services.push_back(service);
-        const traffic::Service* rule = rules.find(service.ns, service.name);
-        if (rule && !rule->headless())
-            addClosedPort(*rule, view, world.dataplane(), picture.services.back());
-    }
-}
-
 void paintRequest(const traffic::Known& known, const api::ClusterView& view,
                   const TrafficState& traffic, Picture& picture) {
     for (const RequestLeg& leg : traffic.request)
@@ -181,12 +136,6 @@ void paintRequest(const traffic::Known& known, const api::ClusterView& view,
 }
 
 } // namespace
-
-VisitSummary::Failing VisitSummary::failing() const {
-    if (failed == 0) return Failing::None;
-    if (answered == 0) return Failing::All;
-    return failed > answered ? Failing::Most : Failing::Some;
-}
 
 bool ServicePicture::leadsTo(std::string_view podNs, std::string_view workload) const {
     return ns == podNs && base::isAmong(workload, workloads);
@@ -211,7 +160,9 @@ void paintTraffic(const Signs& signs, const traffic::Known& known, const store::
     // The dataplane reads the store only when a packet needs it, so its own objects may be old.
     const api::ClusterView view(root);
     paintNodeRules(known.rules, traffic, picture);
-    paintServices(signs, known.rules, view, world, picture);
+    for (const ServicePicture& service : signs.services)
+        if (picture.scope.shows(service.ns, api::isAddOn("Service", service.ns, service.name)))
+            picture.services.push_back(service);
     for (const RouterPicture& router : signs.routers)
         if (picture.scope.shows(router.ns, false))
             picture.routers.emplace_back(router).lacksController =
@@ -229,11 +180,15 @@ void paintTraffic(const Signs& signs, const traffic::Known& known, const store::
                                     .refused = group.all.refused,
                                     .median = group.latencies.percentile(50),
                                     .p99 = group.latencies.percentile(99),
-                                    .lately = summaryOf(group, picture.now),
-                                    .flows = group.flows,
-                                    .lastLostVisit = group.lastLostVisit,
-                                    .lastLosses = group.lastLosses});
+
+                                    .flows = group.flows});
     }
+    summarizeVisits(picture);
+
+    constexpr sim::Duration pingIsNews = sim::seconds(30);
+    if (const auto& ping = world.exchanges().servicePing;
+        ping && picture.now - ping->at < pingIsNews)
+        picture.servicePing = ping;
 }
 
 } // namespace maqueta::cluster

@@ -18,4 +18,7 @@ Signs signsOf(const traffic::Rules& rules, const store::Root& root);
 void paintTraffic(const Signs& signs, const traffic::Known& known, const store::Root& root,
                   const World& world, Picture& picture);
 
+// Fills in VisitorsPicture::lately.
+void summarizeVisits(Picture& picture);
+
 } // namespace maqueta::cluster

@@ -132,7 +132,10 @@ struct AutoscalerPicture {
     std::string metric = {}; // "cpu" or "memory"
     double share = 0;        // use / aim
     std::optional<sim::Time> scaled;
-    Sum lastSum = {}; // Lost when the Controller Manager restarts.
+    // When the period began that its last measurement covers. Empty if it has none.
+    std::optional<sim::Time> measuredFrom = {};
+    bool awaitsNewPods = false; // It has scaled, and has not found the new number right yet.
+    Sum lastSum = {};           // Lost when the Controller Manager restarts.
     Complaint complaint = {};
     // Its stabilization window for scaling down, if it has one of its own or is waiting.
     std::optional<sim::Duration> shrinkWindow = {};

@@ -214,6 +214,15 @@ std::optional<Conclusion> otherUnmetWish(const Story& told, const Verdict& own, 
     return worst;
 }
 
+Conclusion afterPing(const Picture& now) {
+    return {Outcome::Ended,
+            {MAQUETA_TEXT("Story", "The Service {name} answers no ping."),
+             {{"name", now.servicePing->service}}},
+            {MAQUETA_TEXT(
+                "Story",
+                "Its address is only a rule for its ports. Call one of them, with curl or wget.")}};
+}
+
 // Without a saved conclusion, what is in the way now matters more than an old action.
 Conclusion closingOfClosed(const Story& story, const Closed& closed, const Picture& now) {
     const SavedConclusion* saved = standingCaptionOf(closed, now);
@@ -232,15 +241,21 @@ Conclusion conclusionOf(const Story& story, const Picture& now) {
 }
 
 Conclusion closingOf(const Story& story, const Stories& all, const Picture& now) {
-    constexpr std::size_t longestLine = 80;
+    constexpr std::size_t longestWhy = 150;
     if (story.closed) return closingOfClosed(story, *story.closed, now);
 
     const Verdict verdict = verdictOf(story, now);
     Conclusion out = worded(story, verdict, now);
-    if (out.outcome == Outcome::Open) return out;
     if (out.outcome == Outcome::Met && story.isSetUp) return stateOf(now);
+    if (now.servicePing && now.servicePing->at > story.action->at) return afterPing(now);
+    if (out.outcome == Outcome::Open) return out;
 
-    const Sentence visits = failingVisits(now) ? visitsNow(now) : Sentence{};
+    const auto failing = failingVisits(now);
+    if (const auto* service = failing ? diagnosisBehind(*failing, now) : nullptr;
+        service && out.diagnosed.name.empty())
+        out.diagnosed = service->object;
+
+    const Sentence visits = failing ? visitsNow(now) : Sentence{};
     if (out.outcome == Outcome::Met && !visits.empty() && story.goal != Goal::Follow) {
         out.outcome = Outcome::Partly;
         out.why = visits;
@@ -251,10 +266,12 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
     if (!other) return out;
 
     const Outcome outcome = other->outcome == Outcome::Open ? Outcome::Open : Outcome::Partly;
-    const Sentence both = out.says + other->says;
-    if (story.goal == Goal::Follow || both.text().size() > longestLine)
-        return {outcome, out.says, other->says + visits};
-    return completed({outcome, both, visits.empty() ? other->why : visits}, {{}, out.why});
+    const Sentence whole = other->says + (visits.empty() ? other->why : visits);
+    return {outcome,
+            out.says,
+            whole.text().size() > longestWhy ? other->says + visits : whole,
+            {},
+            other->diagnosed};
 }
 
 Sentence shortTitleOf(const Story& story) {
@@ -265,6 +282,9 @@ Sentence shortTitleOf(const Story& story) {
     if (cause.kind == cluster::BeatKind::FaultInjected)
         return {MAQUETA_TEXT("Story", "Fault: {text}"), {}, {{"text", sentenceIn(cause)}}};
 
+    if (cause.kind == cluster::BeatKind::Maintenance)
+        return {MAQUETA_TEXT("Story", "Result: {text}"), {}, {{"text", sentenceIn(cause)}}};
+
     if (cause.kind == cluster::BeatKind::ProcessCrashed)
         return {MAQUETA_TEXT("Story", "{machine}: {process} crashes"),
                 {{"machine", std::string(cause.get(cluster::field::machine))}},
@@ -274,6 +294,13 @@ Sentence shortTitleOf(const Story& story) {
         return {MAQUETA_TEXT("Story", "You delete several objects")};
 
     const std::string name = namedIn(cluster::valueOf("object", cause)).name;
+    const auto isBack = [&](const Written& each) {
+        return each.id.name == name && !each.isDeleted && !each.hasOwner;
+    };
+    if (cause.kind == cluster::BeatKind::ObjectDeleted &&
+        std::ranges::any_of(story.written, isBack))
+        return {MAQUETA_TEXT("Story", "You replace {name}"), {{"name", name}}};
+
     const bool rollsBack = cause.get(cluster::field::how) == "undo";
     if (story.goal == Goal::Update && !rollsBack && cause.get(cluster::field::changed) == "image")
         return {MAQUETA_TEXT("Story", "{name}: new image"), {{"name", name}}};
@@ -295,6 +322,7 @@ WorkloadId workloadAskedBy(const Story& story) {
 }
 
 Conclusion stateOf(const Picture& now) {
+    if (now.servicePing) return afterPing(now);
     return completed(wordsOf(verdictOf(now), now), resultOf(now));
 }
 

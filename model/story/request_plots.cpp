@@ -355,6 +355,13 @@ constexpr Row rows[] = {
      MAQUETA_TEXT("Story", "A liveness probe would restart it, and a readiness probe would take it "
                            "out of the Service.")},
     {NobodyListens,
+     told(Milestone::RequestEnds, When(field::cause, "loopback"),
+          MAQUETA_TEXT("Story", "It listens only on 127.0.0.1"),
+          MAQUETA_TEXT("Story", "[{receiver}] listens on port {toPort}, but only on 127.0.0.1."),
+          MAQUETA_TEXT("Story", "The packet has come to the pod's own address, and is refused.")),
+     MAQUETA_TEXT("Story",
+                  "Only the pod itself can call that address. Let the program listen on 0.0.0.0.")},
+    {NobodyListens,
      told(Milestone::RequestEnds, nullptr, MAQUETA_TEXT("Story", "Nothing listens on that port"),
           MAQUETA_TEXT("Story", "Nothing in [{receiver}] listens on port {toPort}."),
           MAQUETA_TEXT("Story", "The packet has arrived, and the connection is refused.")),
@@ -413,6 +420,8 @@ constexpr std::pair<std::string_view, const char*> fixes[] = {
      MAQUETA_TEXT(
          "Story",
          "The pod listens on {openPorts}. Correct the targetPort of the Service {service}.")},
+    {"shared-label", MAQUETA_TEXT("Story", "The selector {selector} of the Service {service} also "
+                                           "matches {receiver}. Select a label that it lacks.")},
     {"called-port",
      MAQUETA_TEXT(
          "Story",

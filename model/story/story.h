@@ -242,7 +242,8 @@ struct Conclusion {
     Outcome outcome = Outcome::Open;
     base::Sentence says = {}; // May be empty. May have an actor in [brackets].
     base::Sentence why = {};
-    base::Sentence brief = {}; // For the action's row, in about 22 characters.
+    base::Sentence brief = {};    // For the action's row, in about 22 characters.
+    api::ObjectId diagnosed = {}; // The words tell of its diagnosis, if it has one.
 };
 
 // The text of Step::says, split around the actor's name.

@@ -231,8 +231,7 @@ const Beat& beatOfRequest(const Story& story, const Beat& answer) {
 
 // A followed request begins its own story, because a typed one has no action.
 bool hasOnlySent(const Story& story, const Beat& request) {
-    const bool sends =
-        effectOf(*story.action) == cluster::ActEffect::OwnBeat || story.action->field("program");
+    const bool sends = effectOf(*story.action) == cluster::ActEffect::OwnBeat;
     return story.goal == Goal::Other && sends && request.at - story.action->at < sim::seconds(1);
 }
 
@@ -281,11 +280,8 @@ bool Teller::noteMeanwhile(const Beat& beat) {
 
 // The commands around a restore by hand are parts of it, and need no stories of their own.
 void Teller::dropCommands() {
-    const auto isCommand = [](const Story& story) {
-        return story.cause().kind == BeatKind::Maintenance ||
-               (story.goal == Goal::Other && story.action->field("program"));
-    };
-    while (!stories_.empty() && isCommand(*stories_.back())) stories_.pop_back();
+    while (!stories_.empty() && stories_.back()->cause().kind == BeatKind::Maintenance)
+        stories_.pop_back();
 }
 
 // Returns false when the action goes on with the story of its command.
@@ -464,6 +460,8 @@ bool Teller::add(Stories::iterator owner, const Beat& beat) {
 }
 
 Teller::News Teller::hear(const Beat& beat) {
+    if (effectOf(beat) == cluster::ActEffect::RunsCommand) return News::None;
+
     const bool acts = beat.action == beat.seq;
     const bool begun = acts && begin(beat);
     bool changed = noteElection(beat) || acts;

@@ -3,7 +3,7 @@
 // run.
 //
 // A second that has ended never changes, and worlds and pictures share it. The log is bounded: of
-// older seconds it keeps every fourth, then every sixteenth, and so on.
+// older seconds it keeps every fourth, then every sixteenth, and so on. Its totals stay exact.
 #pragma once
 
 #include "sim/time.h"
@@ -30,12 +30,17 @@ enum class FlowEnd : std::uint8_t {
     NodeLost     // The balancer sent it to a node that does not answer. `to` is that node.
 };
 
-// When a visit was last lost for each cause. The log thins out, and soon forgets a short loss.
-struct LastLosses {
-    sim::Time toStoppingPod; // The rules still led to a pod that was told to stop.
-    sim::Time toStartingPod; // It counted as Ready before it listened, for want of a probe.
-    sim::Time withoutEndpoint;
-    sim::Time other;
+// What was in the way of a lost visit.
+enum class LossCause : std::uint8_t {
+    Other,
+    NoEndpoint,
+    StoppingPod, // The rules still led to a pod that was told to stop.
+    StartingPod, // It counted as Ready before it listened, for want of a probe.
+    // These have a machine.
+    MachineDown, // It has no power, or no cable.
+    Cut,
+    SlowLink,
+    LossyLink
 };
 
 // Pods and Services are written "namespace/name". What a step lacks is empty.
@@ -45,6 +50,8 @@ struct FlowStep {
     Name service = {};
     Name to = {};
     FlowEnd end = FlowEnd::Served;
+    LossCause cause = LossCause::Other;
+    Name machine = {};
     friend bool operator==(const FlowStep&, const FlowStep&) = default;
 };
 
@@ -56,13 +63,38 @@ struct FlowSecond {
     sim::Time ended;
     std::vector<std::string> names;
     std::vector<Flow> flows;
+    std::int64_t answered = 0;
+
+    std::int64_t lost() const;
 
     void add(const FlowStep<std::string_view>& step, std::int64_t visits);
     FlowStep<std::string_view> stepOf(const Flow& flow) const;
 };
 
+// The visits that one cause has cost in one stretch of time. A pause ends the stretch, and so does
+// each action of a person, so that the sum since an action is exact.
+struct FlowLoss {
+    static constexpr sim::Duration longestPause = sim::seconds(10);
+
+    std::string service, machine;
+    LossCause cause = LossCause::Other;
+    std::int64_t visits = 0;
+    sim::Time first, last; // When the first visit was lost, and when the last one began.
+    std::int64_t answeredBefore = 0, answeredAfter = 0; // FlowLog::answered at both ends.
+    bool isOfCall = false; // A pod's own call has failed, after the visit had reached that pod.
+    bool isClosed = false;
+};
+
 struct FlowLog {
+    static constexpr std::size_t mostLosses = 128; // Beyond that, the oldest are added up.
+
     std::vector<std::shared_ptr<const FlowSecond>> seconds; // Oldest first.
+    std::vector<FlowLoss> losses;                           // By FlowLoss::first.
+    std::int64_t answered = 0;
+
+    void addLoss(const FlowStep<std::string_view>& step, std::int64_t visits, sim::Time began,
+                 sim::Time now);
+    void closeLosses();
 
     void add(FlowSecond second);
     // The last second before `moment` among those that stay in the log for `staying` after it, so

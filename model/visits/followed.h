@@ -105,4 +105,10 @@ struct RequestLeg {
     }
 };
 
+// A ping that went to the address of a Service, where nothing answers one.
+struct ServicePing {
+    sim::Time at;
+    std::string service;
+};
+
 } // namespace maqueta::cluster

@@ -292,11 +292,41 @@ std::string openPortsOf(const api::Pod& pod, const traffic::Dataplane& dataplane
     return base::joined(ports, ", ", [](std::int32_t port) { return std::to_string(port); });
 }
 
-void noteRefusal(RequestLeg& leg, const api::Pod& pod, const traffic::Dataplane& dataplane,
+const api::Pod* podOf(const traffic::Endpoint& endpoint, const api::ClusterView& view) {
+    const auto [ns, name] = base::cut(endpoint.target, '/');
+    return view.get<api::Pod>(ns, name);
+}
+
+const api::Pod* listenerOfOtherWorkload(const api::Pod& pod, const traffic::Service& service,
+                                        const traffic::ServicePort& port,
+                                        const traffic::Dataplane& dataplane,
+                                        const api::ClusterView& view) {
+    const api::ObjectId own = view.workloadOf(pod);
+    for (std::size_t i = 0; i < std::min(port.backends.size(), mostEndpointsAsked); ++i) {
+        const api::Pod* other = podOf(service.endpoints[port.backends[i].endpoint], view);
+        if (other && view.workloadOf(*other) != own &&
+            dataplane.listens(*other, tcpPort(port.backends[i].port)))
+            return other;
+    }
+    return nullptr;
+}
+
+void noteRefusal(RequestLeg& leg, const api::Pod& pod, const WorldDataplane& dataplane,
                  bool hangs) {
+    const traffic::Service* service = dataplane.rulesOf(leg.node).find(leg.serviceNs, leg.service);
+    const auto hasOtherListener = [&](const traffic::ServicePort& port) {
+        return base::findBy(port.backends, &traffic::Backend::port, leg.toPort) &&
+               listenerOfOtherWorkload(pod, *service, port, dataplane,
+                                       api::ClusterView(dataplane.objects()));
+    };
+
     leg.openPorts = openPortsOf(pod, dataplane);
     if (hangs)
         leg.cause = "hangs";
+    else if (dataplane.listensOnLoopback(pod, tcpPort(leg.toPort)))
+        leg.cause = "loopback";
+    else if (service && std::ranges::any_of(service->ports, hasOtherListener))
+        leg.cause = "shared-label";
     else if (!leg.openPorts.empty())
         leg.cause = leg.endpointCount > 0 ? "target-port" : "called-port";
 }

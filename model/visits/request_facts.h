@@ -1,11 +1,13 @@
 // Copies into the record of a followed request what each place on its way has seen.
 #pragma once
 
+#include "api/view/cluster_view.h"
 #include "trace/trace.h"
 #include "traffic/http/proxies.h"
 #include "traffic/route.h"
 #include "visits/followed.h"
 #include "visits/way.h"
+#include "visits/world_dataplane.h"
 
 namespace maqueta::cluster {
 
@@ -21,10 +23,16 @@ RequestEvent notePolicy(RequestLeg& leg, const traffic::Policies& policies,
 void noteService(RequestLeg& leg, const traffic::Service& service, const store::Table& objects);
 // The TCP ports that the pod declares or its images use, and on which it listens now: "80, 443".
 std::string openPortsOf(const api::Pod& pod, const traffic::Dataplane& dataplane);
+const api::Pod* podOf(const traffic::Endpoint& endpoint, const api::ClusterView& view);
+inline constexpr std::size_t mostEndpointsAsked = 100;
+// Returns a pod behind that port which listens there, and is of another workload than `pod`.
+const api::Pod* listenerOfOtherWorkload(const api::Pod& pod, const traffic::Service& service,
+                                        const traffic::ServicePort& port,
+                                        const traffic::Dataplane& dataplane,
+                                        const api::ClusterView& view);
 const char* causeOfNoEndpoint(const traffic::Service& service, const store::Table& objects);
 // The pod has not taken the connection.
-void noteRefusal(RequestLeg& leg, const api::Pod& pod, const traffic::Dataplane& dataplane,
-                 bool hangs);
+void noteRefusal(RequestLeg& leg, const api::Pod& pod, const WorldDataplane& dataplane, bool hangs);
 void noteLoss(RequestLeg& leg, const Machines& world, network::MachineId machine);
 // `leg.toAddress` is the one that was chosen.
 void noteEndpoints(RequestLeg& leg, std::span<const network::Ip> candidates);

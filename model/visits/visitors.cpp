@@ -35,30 +35,6 @@ std::optional<sim::Duration> Latencies::percentile(int percent) const {
     return std::nullopt;
 }
 
-VisitCounts& VisitorGroup::countsAt(sim::Time now) {
-    const std::int64_t second = now.ns / 1'000'000'000;
-    for (std::int64_t s = std::max(recentSecond + 1, second - std::int64_t{window} + 1);
-         s <= second; ++s)
-        recent[static_cast<std::size_t>(s) % window] = {};
-    recentSecond = std::max(recentSecond, second);
-    return recent[static_cast<std::size_t>(second) % window];
-}
-
-VisitCounts VisitorGroup::lately(sim::Time now) const {
-    const std::int64_t second = now.ns / 1'000'000'000;
-    VisitCounts sum;
-    // Those of seconds that nobody has counted in yet are older than the window.
-    for (std::int64_t s = std::max(second - std::int64_t{window} + 1, std::int64_t{0});
-         s <= std::min(second, recentSecond); ++s) {
-        const VisitCounts& each = recent[static_cast<std::size_t>(s) % window];
-        sum.sent += each.sent;
-        sum.answered += each.answered;
-        sum.timedOut += each.timedOut;
-        sum.refused += each.refused;
-    }
-    return sum;
-}
-
 ServingPod::ServingPod(const api::Pod& pod, network::MachineId on)
     : object(&pod)
     , target(pod.meta.ns + "/" + pod.meta.name)

@@ -57,22 +57,14 @@ struct VisitorGroup {
     sim::Time nextArrival;
     VisitCounts all;
     Latencies latencies;
-    // Counts of the last seconds and the current one, indexed by second modulo `window`.
-    static constexpr std::size_t window = 10;
-    std::array<VisitCounts, window> recent{};
-    std::int64_t recentSecond = 0;
     // An outage lasts from a failure until none has come for a while.
     bool failing = false;
     sim::Time lastFailure;
-    sim::Time lastLostVisit; // When it began.
-    LastLosses lastLosses;
+
     std::int64_t failures = 0;
     VisitEnd lastWhy = VisitEnd::TimedOut;
     FlowSecond flowing; // The current second; look() moves it into `flows`.
     FlowLog flows;
-
-    VisitCounts& countsAt(sim::Time now);
-    VisitCounts lately(sim::Time now) const;
 };
 
 // What visits need to know of a pod, read once for each version of the pod.
@@ -98,6 +90,12 @@ struct VisitedPod {
     std::int16_t leg = -1;   // The leg by which a followed request arrived.
 };
 
+// What has stopped a visit or held it up. It is the cause if the visit is lost.
+struct Hindrance {
+    LossCause cause = LossCause::Other;
+    network::MachineId machine = {};
+};
+
 struct Visit {
     enum class Stage : std::uint8_t { Arrives, Works, GivesUp, Leaves } stage = Stage::Arrives;
     static constexpr std::uint16_t nobody = 0xFFFF; // The visit belongs to no group.
@@ -108,14 +106,14 @@ struct Visit {
     sim::Time began;
     network::MachineId entry; // The node where it entered or began.
     std::vector<VisitedPod> pods;
-    base::Text passesTo;             // The backend that an Ingress controller forwards to.
-    base::Text serviceNs, service;   // The Service called last.
-    network::ProcessId apiServer;    // The endpoint that a call of the API has got.
-    network::MachineId lostOn;       // A machine with endpoints, which did not answer.
-    bool blamed = false;             // The flow log already has its failure.
-    bool wasRefusedByNewPod = false; // It has no readiness probe, and does not listen yet.
-    bool seeksServer = false;        // No server has received its exchange yet.
-    std::uint64_t exchange = 0;      // The connection carried (exchanges/exchange.h).
+    base::Text passesTo;           // The backend that an Ingress controller forwards to.
+    base::Text serviceNs, service; // The Service called last.
+    network::ProcessId apiServer;  // The endpoint that a call of the API has got.
+    network::MachineId lostOn;     // A machine with endpoints, which did not answer.
+    bool blamed = false;           // The flow log already has its failure.
+    Hindrance hindrance;           // The last one on its way.
+    bool seeksServer = false;      // No server has received its exchange yet.
+    std::uint64_t exchange = 0;    // The connection carried (exchanges/exchange.h).
 
     // Whether it is at an Ingress controller, which sends it to a backend.
     bool isPassedOn() const { return pods.size() == 1 && !passesTo.empty(); }

@@ -35,6 +35,11 @@ base::Status Visits::set(const SetVisitors& wish) {
     return {};
 }
 
+void Visits::noteAction() {
+    if (seen().groups.empty()) return;
+    for (VisitorGroup& group : state().groups) group.flows.closeLosses();
+}
+
 void Visits::load(const SavedState& saved) {
     own_.lastServed = saved.store.root.table;
 }
@@ -90,7 +95,7 @@ void Visits::arrive(std::uint32_t index, std::uint16_t life) {
     visit.stands = standsFor();
     visit.began = now();
     group.all.sent += visit.stands;
-    group.countsAt(now()).sent += visit.stands;
+
     enter(std::move(visit), entranceOf(group.wish.to, 0));
 }
 
@@ -126,14 +131,16 @@ void Visits::end(const Visit& visit, VisitEnd how, sim::Time at) {
     if (visit.exchange != 0) exchanges().ended(visit, how, at);
     if (visit.group == Visit::nobody) return;
     VisitorGroup& group = state().groups[visit.group];
-    for (VisitCounts* counts : {&group.all, &group.countsAt(now())})
-        (how == VisitEnd::Answered   ? counts->answered
-         : how == VisitEnd::TimedOut ? counts->timedOut
-                                     : counts->refused) += visit.stands;
+    (how == VisitEnd::Answered   ? group.all.answered
+     : how == VisitEnd::TimedOut ? group.all.timedOut
+                                 : group.all.refused) += visit.stands;
     if (how != VisitEnd::Answered) {
+        if (!visit.blamed) logStep(visit, {.end = FlowEnd::AnswerLost});
         group.failures += visit.stands;
         return tellFailure(group, visit, how);
     }
+    group.flowing.answered += visit.stands;
+    group.flows.answered += visit.stands;
     group.latencies.add(at - visit.began, visit.stands);
     state().latencies.add(at - visit.began, visit.stands);
     if (!group.failing || now() < group.lastFailure + calm) return;
@@ -152,37 +159,38 @@ void Visits::noteFlow(Visit& visit, std::size_t callers, std::string_view to, Fl
     // A visit that is too late already goes on, but those whom it meets then are not to blame.
     if (visit.group == Visit::nobody || visit.blamed) return;
     visit.blamed = end != FlowEnd::Served;
-    if (visit.blamed) noteCauseOfLoss(visit, to, end);
     const std::string service =
         visit.service.empty() ? std::string() : visit.serviceNs.str() + "/" + visit.service.str();
-    state().groups[visit.group].flowing.add(
-        {.from = callers > 0 ? std::string_view(visit.pods[callers - 1].pod->target)
-                             : std::string_view(),
-         .service = service,
-         .to = to,
-         .end = end},
-        visit.stands);
+    const std::string_view from =
+        callers > 0 ? std::string_view(visit.pods[callers - 1].pod->target) : "";
+    logStep(visit, {from, service, to, end});
 }
 
-void Visits::noteCauseOfLoss(const Visit& visit, std::string_view to, FlowEnd end) {
-    LastLosses& last = state().groups[visit.group].lastLosses;
-    const auto [ns, name] = base::cut(to, '/');
-    const bool wasSentToPod = !name.empty() && (end == FlowEnd::Lost || end == FlowEnd::AnswerLost);
-    const api::Pod* pod =
-        wasSentToPod ? api::ClusterView(w_.storeRoot()).get<api::Pod>(ns, name) : nullptr;
+void Visits::logStep(const Visit& visit, FlowStep<std::string_view> step) {
+    VisitorGroup& group = state().groups[visit.group];
+    if (step.end != FlowEnd::Served) {
+        const Hindrance hindrance = causeOfLoss(visit, step);
+        step.cause = hindrance.cause;
+        if (hindrance.machine.valid()) step.machine = w_.machine(hindrance.machine).spec.name;
+        group.flows.addLoss(step, visit.stands, visit.began, now());
+    }
+    group.flowing.add(step, visit.stands);
+}
 
-    if (end == FlowEnd::NoEndpoints)
-        last.withoutEndpoint = now();
-    else if (wasSentToPod && (!pod || pod->meta.terminating()))
-        last.toStoppingPod = now();
-    else if (pod && visit.wasRefusedByNewPod)
-        last.toStartingPod = now();
-    else
-        last.other = now();
+Hindrance Visits::causeOfLoss(const Visit& visit, const FlowStep<std::string_view>& step) const {
+    using enum FlowEnd;
+    if (step.end == NoEndpoints) return {LossCause::NoEndpoint};
+    if (step.end == NotLetIn || step.end == NotLetOut || step.end == NoName) return {};
+
+    const auto [ns, name] = base::cut(step.to, '/');
+    if (visit.hindrance.machine.valid() || name.empty()) return visit.hindrance;
+
+    const api::Pod* pod = api::ClusterView(w_.storeRoot()).get<api::Pod>(ns, name);
+    return !pod || pod->meta.terminating() ? Hindrance{LossCause::StoppingPod} : visit.hindrance;
 }
 
 void Visits::tellFailure(VisitorGroup& group, const Visit& visit, VisitEnd how) {
-    group.lastLostVisit = std::max(group.lastLostVisit, visit.began);
+
     group.lastFailure = now();
     group.lastWhy = how;
     if (std::exchange(group.failing, true)) return;

@@ -27,6 +27,7 @@ public:
     // Containers need rules as soon as they go on, so load() comes before Machines::resume().
     void load(const SavedState& saved);
     void resume(const SavedState& saved);
+    void noteAction(); // Any action of a person.
     base::Status follow(const SendRequest& wish);
     // Event handlers, called by the world.
     void arrive(std::uint32_t group, std::uint16_t life);
@@ -51,6 +52,7 @@ private:
         bool asked = true;                // it was a name, not an address
         bool forbidden = false;           // a policy dropped the question
         const api::Pod* server = nullptr; // The DNS pod that was asked.
+        Hindrance hindrance = {};
 
         // "No such name" is a reply, too.
         bool serverReplied() const {
@@ -93,7 +95,9 @@ private:
     void end(const Visit& visit, VisitEnd how, sim::Time at);
     void tellFailure(VisitorGroup& group, const Visit& visit, VisitEnd how);
     // Returns when a packet that is sent then arrives, or nothing when it is lost.
-    std::optional<sim::Time> carry(network::MachineId from, network::MachineId to, sim::Time at);
+    std::optional<sim::Time> carry(network::MachineId from, network::MachineId to, sim::Time at,
+                                   Hindrance& hindrance);
+    Hindrance breakBetween(network::MachineId from, network::MachineId to) const;
     std::optional<sim::Time> workOff(const Visit& visit, const node::PodRecord& record,
                                      const node::ContainerRecord& server);
     // visits_nodes.cpp
@@ -113,7 +117,8 @@ private:
     bool refresh(VisitedPod& visited) const;
     // Notes a step of the visit in the flow log. Its first `callers` pods have led to the step.
     void noteFlow(Visit& visit, std::size_t callers, std::string_view to, FlowEnd end);
-    void noteCauseOfLoss(const Visit& visit, std::string_view to, FlowEnd end);
+    void logStep(const Visit& visit, FlowStep<std::string_view> step);
+    Hindrance causeOfLoss(const Visit& visit, const FlowStep<std::string_view>& step) const;
     // visits_follow.cpp. These do nothing unless the request is followed.
     void beginLeg(Visit& visit, const api::Pod* pod, network::MachineId from,
                   std::string_view asks);

@@ -50,7 +50,7 @@ void Visits::enter(Visit&& visit, const Entrance& entrance) {
         return end(visit, VisitEnd::Refused, now());
     }
     visit.passesTo = entrance.passesTo;
-    const auto at = carry(outsideOf(w_, entry), entry, now());
+    const auto at = carry(outsideOf(w_, entry), entry, now(), visit.hindrance);
     if (!at) {
         const auto isOnEntry = [&](const auto& pod) { return pod.second->machine == entry; };
         if (std::ranges::any_of(seen().pods, isOnEntry)) visit.lostOn = entry;

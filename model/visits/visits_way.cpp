@@ -38,14 +38,30 @@ sim::Duration latenessOf(const node::PodRecord& record, sim::Time now) {
     return late;
 }
 
-std::optional<sim::Time> Visits::carry(network::MachineId from, network::MachineId to,
-                                       sim::Time at) {
-    if (!w_.linked(from, to)) return std::nullopt;
+Hindrance Visits::breakBetween(network::MachineId from, network::MachineId to) const {
+    for (const network::MachineId end : {to, from})
+        if (end.valid() && !(w_.machine(end).on && w_.plugged(end)))
+            return {LossCause::MachineDown, end};
+    return to.valid() ? Hindrance{LossCause::Cut, to} : Hindrance{};
+}
+
+std::optional<sim::Time> Visits::carry(network::MachineId from, network::MachineId to, sim::Time at,
+                                       Hindrance& hindrance) {
+    if (!w_.linked(from, to)) {
+        hindrance = breakBetween(from, to);
+        return std::nullopt;
+    }
 
     // `at` may lie ahead. The way is measured now, so that a delay occupies no cable.
-    const network::Delivery way = carrier().fabric().send(
-        from, to, messageBytes, network::Carriage::OwnConnection, now(), state().rng);
-    if (way.loss != network::Loss::None) return std::nullopt;
+    network::Fabric& fabric = carrier().fabric();
+    const network::Delivery way =
+        fabric.send(from, to, messageBytes, network::Carriage::OwnConnection, now(), state().rng);
+    const bool isLost = way.loss != network::Loss::None;
+    if (isLost || way.at - now() > visitTimeout / 20)
+        hindrance = {fabric.troubleOf(from, to).lossPerMillion > 0 ? LossCause::LossyLink
+                                                                   : LossCause::SlowLink,
+                     fabric.troubledEnd(from, to)};
+    if (isLost) return std::nullopt;
     return at + (way.at - now());
 }
 
@@ -78,6 +94,7 @@ void Visits::send(Visit&& visit, const traffic::Client& client, network::Machine
                                            ? w_.findMachine(dataplane().nodeAt(destination.address))
                                            : network::MachineId();
     if (dialled.valid() && !w_.linked(from, dialled)) {
+        visit.hindrance = breakBetween(from, dialled);
         tellLost(visit, w_.plugged(from) ? dialled : from);
         noteFlow(visit, visit.pods.size(), w_.machine(dialled).spec.name, FlowEnd::NodeLost);
         return giveUp(std::move(visit));
@@ -123,7 +140,8 @@ void Visits::sendToPod(Visit&& visit, const traffic::Client& client, network::Ma
     const network::MachineId machine = pod ? pod->machine : network::MachineId();
     const bool forbidden = chosen.fate == traffic::Fate::EgressForbidden ||
                            chosen.fate == traffic::Fate::IngressForbidden;
-    const auto arrives = machine.valid() && !forbidden ? carry(from, machine, at) : std::nullopt;
+    const auto arrives =
+        machine.valid() && !forbidden ? carry(from, machine, at, visit.hindrance) : std::nullopt;
     const bool getsThere = arrives || (forbidden && w_.linked(from, machine));
     tellAllowed(visit, client, chosen, arrives.value_or(at), getsThere);
 
@@ -150,7 +168,7 @@ void Visits::leave(Visit&& visit, const traffic::Client& client, network::Machin
     const network::MachineId machine = far ? from : w_.process(visit.apiServer).machine;
     std::optional<sim::Time> arrives;
     if (!far)
-        arrives = carry(from, machine, at);
+        arrives = carry(from, machine, at, visit.hindrance);
     else if (w_.plugged(from))
         arrives = at + traffic::internetRoundTrip;
 
@@ -200,6 +218,7 @@ void Visits::atPod(Visit&& visit) {
         noteFlow(visit, visit.pods.size() - 1, pod.pod->target, how);
     };
     if (!w_.machine(pod.machine).on) {
+        visit.hindrance = {LossCause::MachineDown, pod.machine};
         tellLost(visit, pod.machine);
         note(FlowEnd::Lost);
         return giveUp(std::move(visit));
@@ -216,7 +235,9 @@ void Visits::atPod(Visit&& visit) {
         if (RequestLeg* leg = legOf(visit))
             noteRefusal(*leg, *pod.pod->object, dataplane(),
                         record && std::ranges::any_of(record->containers, hangs));
-        visit.wasRefusedByNewPod = isNewAndUnprobed(*pod.pod->object, now());
+        const bool starts = isNewAndUnprobed(*pod.pod->object, now()) &&
+                            openPortsOf(*pod.pod->object, dataplane()).empty();
+        visit.hindrance = {starts ? LossCause::StartingPod : LossCause::Other};
         note(FlowEnd::Lost);
         return end(visit, VisitEnd::Refused, now());
     }
@@ -259,6 +280,7 @@ void Visits::worked(Visit&& visit) {
     const bool on = w_.machine(pod.machine).on;
     if (!on || !refresh(pod)) {
         visit.service = {};
+        visit.hindrance = on ? Hindrance{} : Hindrance{LossCause::MachineDown, pod.machine};
         noteFlow(visit, visit.pods.size() - 1, pod.pod->target, FlowEnd::AnswerLost);
         if (on) return end(visit, VisitEnd::Refused, now());
         tellLost(visit, pod.machine);
@@ -292,6 +314,7 @@ void Visits::ask(Visit&& visit, const ServingPod& pod, network::MachineId from,
     if (!name.addresses.empty())
         std::swap(name.addresses.front(), name.addresses[state().rng.below(name.addresses.size())]);
     tellWhere(visit, pod, name, call.host);
+    if (name.hindrance.machine.valid()) visit.hindrance = name.hindrance;
 
     visit.service = {};
     if (name.addresses.empty())
@@ -337,8 +360,10 @@ bool Visits::reachDns(const ServingPod& pod, network::MachineId from, NameAnswer
     const ServingPodRef dns = servingPod(server);
     const network::MachineId machine = dns ? dns->machine : network::MachineId();
     const bool passes = server.fate == traffic::Fate::Served;
-    const auto there = machine.valid() && passes ? carry(from, machine, now()) : std::nullopt;
-    const auto back = there ? carry(machine, from, *there + lookUpTime) : std::nullopt;
+    const auto there =
+        machine.valid() && passes ? carry(from, machine, now(), out.hindrance) : std::nullopt;
+    const auto back =
+        there ? carry(machine, from, *there + lookUpTime, out.hindrance) : std::nullopt;
     out.server = server.pod;
     out.forbidden = !passes;
     out.at = back.value_or(out.at);
@@ -374,7 +399,8 @@ void Visits::answer(Visit&& visit) {
     const ServingPodRef answering = std::move(visit.pods.back().pod);
     visit.pods.pop_back();
     const bool done = visit.pods.empty();
-    const auto at = carry(from, done ? visit.entry : visit.pods.back().machine, now());
+    const auto at =
+        carry(from, done ? visit.entry : visit.pods.back().machine, now(), visit.hindrance);
     if (!at || *at > visit.began + visitTimeout) {
         visit.service = {};
         noteFlow(visit, visit.pods.size(), answering->target, FlowEnd::AnswerLost);

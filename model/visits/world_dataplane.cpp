@@ -137,6 +137,12 @@ bool WorldDataplane::listens(const api::Pod& pod, const traffic::Port& port) con
     return listener(pod, machine, w_.runtime(machine).findFor(pod.meta), port) != nullptr;
 }
 
+bool WorldDataplane::listensOnLoopback(const api::Pod& pod, const traffic::Port& port) const {
+    const network::MachineId machine = w_.findMachine(pod.nodeName);
+    return machine.valid() && w_.machine(machine).on &&
+           listener(pod, machine, w_.runtime(machine).findFor(pod.meta), port, Dialled::Loopback);
+}
+
 const node::ContainerRecord* WorldDataplane::listener(const api::Pod& pod,
                                                       network::MachineId machine,
                                                       const node::PodRecord* record,

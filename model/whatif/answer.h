@@ -121,6 +121,7 @@ struct Shortage {
     std::optional<AddNodes> remedy = {}; // No value unless more nodes in its zones would help.
     std::string poolToMove = {};         // It would help, but has no node outside the lost zones.
     Evidence why = {};
+    std::string limit = {}; // As Room::limit.
 };
 
 struct Blocked {

@@ -108,7 +108,7 @@ public:
             if (outage.length) ofOwnWebhook(outage.workload);
         // A pod on a dead node counts for the spread until it is evicted.
         for (const Shortage& one : answer.shortages)
-            if (!run_.plan.lost.empty() && base::contains(one.message, "topology spread") &&
+            if (!run_.plan.lost.empty() && one.limit == "spread" &&
                 run_.tracker.tracks().at(one.workload).slots.size() > 1)
                 add(MAQUETA_TEXT("WhatIf",
                                  "The spread of {names} depends on the order of evictions."),

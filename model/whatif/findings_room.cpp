@@ -133,6 +133,7 @@ void describe(Shortage& shortage, const api::Pod& pod, const Placer::Refusal& re
     const api::ResourceList requests = api::podRequests(*pod.spec);
     const base::Quantity* asked = refusal.resource ? requests.find(refusal.limit) : nullptr;
     shortage.pool = refusal.pool;
+    shortage.limit = refusal.limit;
     shortage.rest = limitSentence(refusal.limit, namesPool ? refusal.pool : std::string());
     if (refusal.resource && !asked)
         shortage.poolSays = {MAQUETA_TEXT("WhatIf", "No node takes another pod.")};

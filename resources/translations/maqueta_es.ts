@@ -2044,30 +2044,6 @@
         <translation>%1/s</translation>
     </message>
     <message>
-        <source>a policy keeps them from %1</source>
-        <translation>una política no las deja llegar a %1</translation>
-    </message>
-    <message>
-        <source>a policy keeps %1 from calling</source>
-        <translation>una política impide que %1 llame</translation>
-    </message>
-    <message>
-        <source>the Service %1 has no pod for them</source>
-        <translation>el Service %1 no tiene pods listos</translation>
-    </message>
-    <message>
-        <source>DNS does not answer</source>
-        <translation>el DNS no responde</translation>
-    </message>
-    <message>
-        <source>no worker answers</source>
-        <translation>ningún worker responde</translation>
-    </message>
-    <message>
-        <source>%1 does not answer</source>
-        <translation>%1 no responde</translation>
-    </message>
-    <message>
         <source>loses %1</source>
         <translation>pierde %1</translation>
     </message>
@@ -2266,10 +2242,6 @@
     <message>
         <source>runs, but is unreachable</source>
         <translation>funciona, pero está aislada</translation>
-    </message>
-    <message>
-        <source>%1 is not found</source>
-        <translation>no se encuentra %1</translation>
     </message>
     <message>
         <source>Snapshot</source>
@@ -8074,6 +8046,18 @@
         <source>Counted since</source>
         <translation>Contadas desde</translation>
     </message>
+    <message>
+        <source>Eviction</source>
+        <translation>Desalojo</translation>
+    </message>
+    <message>
+        <source>never: it tolerates an unreachable node</source>
+        <translation>nunca: tolera un nodo inalcanzable</translation>
+    </message>
+    <message>
+        <source>last reported as ready</source>
+        <translation>estaba listo en su último informe</translation>
+    </message>
 </context>
 <context>
     <name>Interventions</name>
@@ -10847,10 +10831,6 @@
         <translation>un pod falló de un modo que termina el Job</translation>
     </message>
     <message>
-        <source>the rollout is stuck: {why}</source>
-        <translation>el rollout está atascado: {why}</translation>
-    </message>
-    <message>
         <source>the autoscaler needs more pods, but may make only {most}</source>
         <translation>el autoescalador necesita más pods, pero su máximo es {most}</translation>
     </message>
@@ -10921,6 +10901,18 @@
     <message>
         <source>deleted</source>
         <translation>eliminado</translation>
+    </message>
+    <message>
+        <source>wrong targetPort</source>
+        <translation>targetPort erróneo</translation>
+    </message>
+    <message>
+        <source>selects too much</source>
+        <translation>selecciona de más</translation>
+    </message>
+    <message>
+        <source>only on 127.0.0.1</source>
+        <translation>solo en 127.0.0.1</translation>
     </message>
 </context>
 <context>
@@ -15896,6 +15888,14 @@
         <source>no writes</source>
         <translation>no escribe</translation>
     </message>
+    <message>
+        <source>has the copy of another snapshot</source>
+        <translation>tiene la copia de otro snapshot</translation>
+    </message>
+    <message>
+        <source>another copy</source>
+        <translation>otra copia</translation>
+    </message>
 </context>
 <context>
     <name>Story</name>
@@ -16312,24 +16312,8 @@
         <translation>Recupera uno.</translation>
     </message>
     <message>
-        <source>Check the image&apos;s name.</source>
-        <translation>Revisa el nombre de la imagen.</translation>
-    </message>
-    <message>
-        <source>Raise the ResourceQuota, or ask for less.</source>
-        <translation>Sube la ResourceQuota o pide menos.</translation>
-    </message>
-    <message>
         <source>The pod&apos;s logs may say why.</source>
         <translation>Los logs del pod quizá digan por qué.</translation>
-    </message>
-    <message>
-        <source>Let the pod request less.</source>
-        <translation>Haz que el pod solicite menos.</translation>
-    </message>
-    <message>
-        <source>Add a worker, or ask for fewer pods.</source>
-        <translation>Añade un worker o pide menos pods.</translation>
     </message>
     <message>
         <source>Not over yet: the restore is under way.</source>
@@ -17560,10 +17544,6 @@
         <translation>{node} no estaba en el snapshot, y se ha vuelto a registrar.</translation>
     </message>
     <message>
-        <source>{pod} still has the earlier template. Delete that pod.</source>
-        <translation>{pod} aún tiene la plantilla anterior. Borra ese pod.</translation>
-    </message>
-    <message>
         <source>The load balancer reaches no working API server.</source>
         <translation>El balanceador no alcanza ningún API server que funcione.</translation>
     </message>
@@ -17578,10 +17558,6 @@
     <message>
         <source>The Controller Manager then suspects the network, and stops evicting. Repair the fault.</source>
         <translation>El Controller Manager sospecha entonces de la red, y deja de desalojar. Repara el fallo.</translation>
-    </message>
-    <message>
-        <source>Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready.</source>
-        <translation>Aún no ha terminado: {n} de {all} {all|pod|pods} de {name} {n|está|están} Ready.</translation>
     </message>
     <message>
         <source>You repair everything</source>
@@ -17610,14 +17586,6 @@
     <message>
         <source>Since your action, {n} {n|visit|visits} failed in all.</source>
         <translation>Desde tu acción, {n|ha|han} fallado {n} {n|visita|visitas} en total.</translation>
-    </message>
-    <message>
-        <source>Bring a worker back, uncordon one, or add one.</source>
-        <translation>Recupera un worker, quita el cordón a otro, o añade uno.</translation>
-    </message>
-    <message>
-        <source>Bring a worker back, or add one.</source>
-        <translation>Recupera un worker, o añade uno.</translation>
     </message>
     <message>
         <source>Uncordon a worker, or add one.</source>
@@ -17676,22 +17644,6 @@
         <translation>{machine} está Ready, pero eso no ayuda.</translation>
     </message>
     <message>
-        <source>Its volume is on {node}. Bring that node back.</source>
-        <translation>Su volumen está en {node}. Recupera ese nodo.</translation>
-    </message>
-    <message>
-        <source>Its volume is on {node}. Uncordon that node.</source>
-        <translation>Su volumen está en {node}. Reabre ese nodo (uncordon).</translation>
-    </message>
-    <message>
-        <source>Its volume is on {node}, so it can run only there.</source>
-        <translation>Su volumen está en {node}, así que solo puede ejecutarse allí.</translation>
-    </message>
-    <message>
-        <source>Only certain nodes may take this pod.</source>
-        <translation>Solo ciertos nodos pueden aceptar este pod.</translation>
-    </message>
-    <message>
         <source>{pod} keeps its record while the Node {node} has one, and its data was on that machine.</source>
         <translation>{pod} conserva su registro mientras lo tenga el Node {node}, y sus datos estaban en esa máquina.</translation>
     </message>
@@ -17726,10 +17678,6 @@
     <message>
         <source>{first}, among other changes</source>
         <translation>{first}, entre otros cambios</translation>
-    </message>
-    <message>
-        <source>Its volume is tied to {node}, and no machine has that name.</source>
-        <translation>Su volumen está ligado a {node}, y ninguna máquina se llama así.</translation>
     </message>
     <message>
         <source>By default a StatefulSet creates each pod only when the one before it is Ready.</source>
@@ -17980,10 +17928,6 @@
         <translation>Los contenedores de los pods borrados entretanto se han detenido.</translation>
     </message>
     <message>
-        <source>{n} of {all} {name} {all|pod|pods} {n|is|are} Ready.</source>
-        <translation>{n} de {all} {all|pod|pods} de {name} {n|está|están} Ready.</translation>
-    </message>
-    <message>
         <source>Without the load balancer nobody reaches an API server.</source>
         <translation>Sin el balanceador nadie llega a un API server.</translation>
     </message>
@@ -18036,10 +17980,6 @@
         <translation>Un PodDisruptionBudget no permite ahora más pérdidas. kubectl lo reintenta.</translation>
     </message>
     <message>
-        <source>Label a node to match, or change what the pod asks for.</source>
-        <translation>Etiqueta un nodo para que coincida, o cambia lo que pide el pod.</translation>
-    </message>
-    <message>
         <source>{n} {n|pod that had waited has|pods that had waited have} a node now.</source>
         <translation>{n} {n|pod que esperaba ya tiene|pods que esperaban ya tienen} nodo.</translation>
     </message>
@@ -18062,14 +18002,6 @@
     <message>
         <source>The records are back, but a container of {name} runs without one.</source>
         <translation>Los registros han vuelto, pero un contenedor de {name} sigue sin el suyo.</translation>
-    </message>
-    <message>
-        <source>Its volume is on {node}. Restart that machine, so that it registers again.</source>
-        <translation>Su volumen está en {node}. Reinicia esa máquina, para que vuelva a registrarse.</translation>
-    </message>
-    <message>
-        <source>Its volume is on {node}. Remove the taint there.</source>
-        <translation>Su volumen está en {node}. Quita el taint de ese nodo.</translation>
     </message>
     <message>
         <source>A StatefulSet deletes a pod that has failed, or that it does not need any more.</source>
@@ -18164,20 +18096,12 @@
         <translation>Su controlador de ReplicaSets reconcilia con el estado deseado, registro a registro. Seguimos este.</translation>
     </message>
     <message>
-        <source>Provide what it needs.</source>
-        <translation>Proporciona lo que necesita.</translation>
-    </message>
-    <message>
         <source>You can undo the rollout.</source>
         <translation>Puedes deshacer el rollout.</translation>
     </message>
     <message>
         <source>Any pod that waited for it can start now.</source>
         <translation>Todo pod que lo esperara ya puede arrancar.</translation>
-    </message>
-    <message>
-        <source>Give it more memory.</source>
-        <translation>Dale más memoria.</translation>
     </message>
     <message>
         <source>{name} asks for no pod, and runs none.</source>
@@ -18362,10 +18286,6 @@
     <message>
         <source>Nothing can change</source>
         <translation>Nada puede cambiar</translation>
-    </message>
-    <message>
-        <source>{n} of {all} {n|runs|run}</source>
-        <translation>{n} de {all} en marcha</translation>
     </message>
     <message>
         <source>Still terminating</source>
@@ -18604,20 +18524,12 @@
         <translation>Relevo en {span}</translation>
     </message>
     <message>
-        <source>The cluster goes on</source>
-        <translation>El clúster sigue</translation>
-    </message>
-    <message>
         <source>It has joined</source>
         <translation>Se ha unido</translation>
     </message>
     <message>
         <source>{n} {n|pod|pods} evicted</source>
         <translation>{n} {n|pod desalojado|pods desalojados}</translation>
-    </message>
-    <message>
-        <source>All are answered</source>
-        <translation>Todos tienen respuesta</translation>
     </message>
     <message>
         <source>Stored</source>
@@ -19248,10 +19160,6 @@
         <translation>Respondida</translation>
     </message>
     <message>
-        <source>Visits failed for {span}: {n} in all.</source>
-        <translation>Fallaron visitas durante {span}: {n} en total.</translation>
-    </message>
-    <message>
         <source>That changes only the record. Where kube-proxy does not run, the old rules still send visits there.</source>
         <translation>Eso solo cambia el registro. Donde kube-proxy no corre, las reglas antiguas siguen enviando visitas allí.</translation>
     </message>
@@ -19376,14 +19284,6 @@
         <translation>kube-proxy no corre en {node}, así que sus reglas son antiguas</translation>
     </message>
     <message>
-        <source>the NetworkPolicy {name} blocks them</source>
-        <translation>la NetworkPolicy {name} las bloquea</translation>
-    </message>
-    <message>
-        <source>Visits failed for {span}, until the Service dropped the lost pods. In all, {n} failed.</source>
-        <translation>Fallaron visitas durante {span}, hasta que el Service retiró los pods perdidos. Visitas fallidas: {n}.</translation>
-    </message>
-    <message>
         <source>A new {name} gets the same claim</source>
         <translation>Otro {name} recibe el mismo claim</translation>
     </message>
@@ -19492,20 +19392,12 @@
         <translation>Aún sin medir</translation>
     </message>
     <message>
-        <source>Not over yet: the autoscaler has still to measure this load.</source>
-        <translation>Aún no acaba: el autoescalador todavía tiene que medir esta carga.</translation>
-    </message>
-    <message>
         <source>It looks at intervals, and changes nothing in between.</source>
         <translation>Mira a intervalos y no cambia nada entre medias.</translation>
     </message>
     <message>
         <source>{name} went from {from} to {n} {n|pod|pods}, and their load from {before} to {use}.</source>
         <translation>{name} pasó de {from} a {n} {n|pod|pods}, y su carga de {before} a {use}.</translation>
-    </message>
-    <message>
-        <source>{n} {n|pod has|pods share} the load</source>
-        <translation>{n} {n|pod lleva|pods llevan} la carga</translation>
     </message>
     <message>
         <source>A volume outlives its pod: the claim {claim} keeps the data of {name}.</source>
@@ -20117,18 +20009,6 @@
         <translation>Solo podrá guardarse más tarde si un líder la ha anotado en su log.</translation>
     </message>
     <message>
-        <source>Wrong targetPort</source>
-        <translation>targetPort erróneo</translation>
-    </message>
-    <message>
-        <source>The Service {name} leads to port {n}, where nothing listens.</source>
-        <translation>El Service {name} lleva al puerto {n}, donde nadie escucha.</translation>
-    </message>
-    <message>
-        <source>Its pods listen on {ports}. Correct its targetPort.</source>
-        <translation>Sus pods escuchan en {ports}. Corrige su targetPort.</translation>
-    </message>
-    <message>
         <source>Every record is lost</source>
         <translation>Registros perdidos</translation>
     </message>
@@ -20151,10 +20031,6 @@
     <message>
         <source>{whole} works, although {fault}.</source>
         <translation>{whole} funciona, aunque {fault}.</translation>
-    </message>
-    <message>
-        <source>An old pod holds the room. Set maxUnavailable to 1, or add a worker.</source>
-        <translation>Un pod antiguo ocupa el sitio. Pon maxUnavailable a 1 o añade un worker.</translation>
     </message>
     <message>
         <source>Most visitors of {name} get no answer.</source>
@@ -20263,10 +20139,6 @@
     <message>
         <source>It measures the load at intervals, and adjusts the number of pods.</source>
         <translation>Mide la carga a intervalos y ajusta el número de pods.</translation>
-    </message>
-    <message>
-        <source>the Service {service} has a wrong targetPort</source>
-        <translation>el Service {service} tiene un targetPort erróneo</translation>
     </message>
     <message>
         <source>a NetworkPolicy blocks the way to DNS</source>
@@ -20431,6 +20303,142 @@
     <message>
         <source>{whole}.{fraction}</source>
         <translation>{whole},{fraction}</translation>
+    </message>
+    <message>
+        <source>The Service {name} answers no ping.</source>
+        <translation>El Service {name} no responde a ping.</translation>
+    </message>
+    <message>
+        <source>Its address is only a rule for its ports. Call one of them, with curl or wget.</source>
+        <translation>Su dirección es solo una regla para sus puertos. Llama a uno de ellos, con curl o wget.</translation>
+    </message>
+    <message>
+        <source>Result: {text}</source>
+        <translation>Resultado: {text}</translation>
+    </message>
+    <message>
+        <source>You replace {name}</source>
+        <translation>Sustituyes {name}</translation>
+    </message>
+    <message>
+        <source>It listens only on 127.0.0.1</source>
+        <translation>Solo escucha en 127.0.0.1</translation>
+    </message>
+    <message>
+        <source>[{receiver}] listens on port {toPort}, but only on 127.0.0.1.</source>
+        <translation>[{receiver}] escucha en el puerto {toPort}, pero solo en 127.0.0.1.</translation>
+    </message>
+    <message>
+        <source>The packet has come to the pod&apos;s own address, and is refused.</source>
+        <translation>El paquete ha llegado a la dirección del pod, y es rechazado.</translation>
+    </message>
+    <message>
+        <source>Only the pod itself can call that address. Let the program listen on 0.0.0.0.</source>
+        <translation>Solo el propio pod puede llamar a esa dirección. Haz que el programa escuche en 0.0.0.0.</translation>
+    </message>
+    <message>
+        <source>The selector {selector} of the Service {service} also matches {receiver}. Select a label that it lacks.</source>
+        <translation>El selector {selector} del Service {service} también abarca {receiver}. Selecciona una etiqueta que este no tenga.</translation>
+    </message>
+    <message>
+        <source>{name} has {n} of {all} {all|pod|pods} Ready.</source>
+        <translation>{name} tiene {n} de {all} {all|pod|pods} Ready.</translation>
+    </message>
+    <message>
+        <source>What it needs is there now. The kubelet will try again.</source>
+        <translation>Ya existe lo que necesita. El kubelet volverá a intentarlo.</translation>
+    </message>
+    <message>
+        <source>Not over yet: the autoscaler&apos;s numbers are still from before your change.</source>
+        <translation>Aún no acaba: las cifras del autoescalador son de antes de tu cambio.</translation>
+    </message>
+    <message>
+        <source>Not over yet: the autoscaler has scaled, and will measure again.</source>
+        <translation>Aún no acaba: el autoescalador ha escalado, y volverá a medir.</translation>
+    </message>
+    <message>
+        <source>Not over yet: {name} has {n} of {all} {all|pod|pods} Ready.</source>
+        <translation>Aún no acaba: {name} tiene {n} de {all} {all|pod|pods} Ready.</translation>
+    </message>
+    <message>
+        <source>Calls are refused</source>
+        <translation>Llamadas rechazadas</translation>
+    </message>
+    <message>
+        <source>Calls to the Service {name} fail: {cause}.</source>
+        <translation>Fallan llamadas al Service {name}: {cause}.</translation>
+    </message>
+    <message>
+        <source>The copies differ</source>
+        <translation>Las copias difieren</translation>
+    </message>
+    <message>
+        <source>The members of etcd differ: {machine} was restored from another snapshot.</source>
+        <translation>Los miembros de etcd difieren: {machine} se restauró de otro snapshot.</translation>
+    </message>
+    <message>
+        <source>They form one cluster, and cannot notice. Restore every member from the same snapshot.</source>
+        <translation>Forman un solo clúster, y no pueden notarlo. Restaura todos los miembros del mismo snapshot.</translation>
+    </message>
+    <message>
+        <source>The cluster went on</source>
+        <translation>El clúster siguió</translation>
+    </message>
+    <message>
+        <source>All were answered</source>
+        <translation>Todos con respuesta</translation>
+    </message>
+    <message>
+        <source>Scaled to {n} {n|pod|pods}</source>
+        <translation>Escalado a {n} {n|pod|pods}</translation>
+    </message>
+    <message>
+        <source>{node} does not answer</source>
+        <translation>{node} no responde</translation>
+    </message>
+    <message>
+        <source>the way to {node} is cut</source>
+        <translation>el camino a {node} está cortado</translation>
+    </message>
+    <message>
+        <source>the link of {node} is too slow</source>
+        <translation>el enlace de {node} es muy lento</translation>
+    </message>
+    <message>
+        <source>In all, {n} failed.</source>
+        <translation>Visitas fallidas en total: {n}.</translation>
+    </message>
+    <message>
+        <source>{share} % of the visits failed for {span}, until the Service dropped the lost pods: {n} in all.</source>
+        <translation>El {share} % de las visitas falló durante {span}, hasta que el Service retiró los pods perdidos: {n} en total.</translation>
+    </message>
+    <message>
+        <source>{share} % of the visits failed for {span}: {n} in all.</source>
+        <translation>El {share} % de las visitas falló durante {span}: {n} en total.</translation>
+    </message>
+    <message>
+        <source>One lost call fails a whole visit.</source>
+        <translation>Una llamada perdida arruina toda la visita.</translation>
+    </message>
+    <message>
+        <source>the NetworkPolicy {policy} blocks them</source>
+        <translation>la NetworkPolicy {policy} las bloquea</translation>
+    </message>
+    <message>
+        <source>{name} on {node} does not answer</source>
+        <translation>{name} en {node} no responde</translation>
+    </message>
+    <message>
+        <source>at the Service {service}, {why}</source>
+        <translation>en el Service {service}, {why}</translation>
+    </message>
+    <message>
+        <source>That has cost {n} {n|visit|visits}.</source>
+        <translation>Eso ha costado {n} {n|visita|visitas}.</translation>
+    </message>
+    <message>
+        <source>Reached {n} of {all}</source>
+        <translation>Llegó a {n} de {all}</translation>
     </message>
 </context>
 <context>
@@ -21258,10 +21266,6 @@
         <translation>cedió su lugar a un pod más importante</translation>
     </message>
     <message>
-        <source>its program keeps ending</source>
-        <translation>su programa termina una y otra vez</translation>
-    </message>
-    <message>
         <source>it keeps crashing</source>
         <translation>se cae una y otra vez</translation>
     </message>
@@ -21456,6 +21460,374 @@
     <message>
         <source>anti-affinity keeps it off every worker</source>
         <translation>la antiafinidad lo aparta de todos los workers</translation>
+    </message>
+    <message>
+        <source>Its imagePullPolicy is Never. Let the image be pulled.</source>
+        <translation>Su imagePullPolicy es Never. Permite que se descargue la imagen.</translation>
+    </message>
+    <message>
+        <source>Pull the image</source>
+        <translation>Descargar la imagen</translation>
+    </message>
+    <message>
+        <source>Use {value}</source>
+        <translation>Usar {value}</translation>
+    </message>
+    <message>
+        <source>Its log ends with: {line}</source>
+        <translation>Su log termina con: {line}</translation>
+    </message>
+    <message>
+        <source>The kubelet reports: {line}</source>
+        <translation>El kubelet informa: {line}</translation>
+    </message>
+    <message>
+        <source>Check the image&apos;s name.</source>
+        <translation>Revisa el nombre de la imagen.</translation>
+    </message>
+    <message>
+        <source>Use an image that needs no root, or drop runAsNonRoot.</source>
+        <translation>Usa una imagen que no necesite root, o quita runAsNonRoot.</translation>
+    </message>
+    <message>
+        <source>Remove {field}</source>
+        <translation>Quitar {field}</translation>
+    </message>
+    <message>
+        <source>Give it a lasting command, or use a Job.</source>
+        <translation>Dale un comando que no termine, o usa un Job.</translation>
+    </message>
+    <message>
+        <source>Keep it running</source>
+        <translation>Mantenerlo en marcha</translation>
+    </message>
+    <message>
+        <source>Name a program that its image has.</source>
+        <translation>Indica un programa que exista en su imagen.</translation>
+    </message>
+    <message>
+        <source>A command is a list of words. Let a shell split this one.</source>
+        <translation>Un comando es una lista de palabras. Deja que una shell separe este.</translation>
+    </message>
+    <message>
+        <source>Give it more memory.</source>
+        <translation>Dale más memoria.</translation>
+    </message>
+    <message>
+        <source>Raise its limit</source>
+        <translation>Subir su límite</translation>
+    </message>
+    <message>
+        <source>Its image needs the variable {name}.</source>
+        <translation>Su imagen necesita la variable {name}.</translation>
+    </message>
+    <message>
+        <source>Set {name}</source>
+        <translation>Definir {name}</translation>
+    </message>
+    <message>
+        <source>Correct the ConfigMap {name}. It was changed, and no undo of a rollout changes it back.</source>
+        <translation>Corrige el ConfigMap {name}. Se cambió, y deshacer un rollout no lo revierte.</translation>
+    </message>
+    <message>
+        <source>Correct the ConfigMap {name}.</source>
+        <translation>Corrige el ConfigMap {name}.</translation>
+    </message>
+    <message>
+        <source>It has to write files. Give it a volume for them, or let it write.</source>
+        <translation>Tiene que escribir archivos. Dale un volumen para ellos, o déjale escribir.</translation>
+    </message>
+    <message>
+        <source>Let it write</source>
+        <translation>Dejarle escribir</translation>
+    </message>
+    <message>
+        <source>Its user may not do that. Use an image that is made for such a user.</source>
+        <translation>Su usuario no puede hacer eso. Usa una imagen pensada para un usuario así.</translation>
+    </message>
+    <message>
+        <source>Check its command.</source>
+        <translation>Revisa su comando.</translation>
+    </message>
+    <message>
+        <source>Read the pod&apos;s log.</source>
+        <translation>Lee el log del pod.</translation>
+    </message>
+    <message>
+        <source>The probe is right: its program does not answer.</source>
+        <translation>La sonda tiene razón: su programa no responde.</translation>
+    </message>
+    <message>
+        <source>Check what the probe asks for.</source>
+        <translation>Revisa lo que pide la sonda.</translation>
+    </message>
+    <message>
+        <source>Its program listens on {port}. Correct the probe&apos;s port.</source>
+        <translation>Su programa escucha en {port}. Corrige el puerto de la sonda.</translation>
+    </message>
+    <message>
+        <source>Use port {port}</source>
+        <translation>Usar el puerto {port}</translation>
+    </message>
+    <message>
+        <source>Its program has no page {path}. Correct the probe&apos;s path.</source>
+        <translation>Su programa no tiene la página {path}. Corrige la ruta de la sonda.</translation>
+    </message>
+    <message>
+        <source>It is ended before it listens. Give it more time to start.</source>
+        <translation>Lo terminan antes de que escuche. Dale más tiempo para arrancar.</translation>
+    </message>
+    <message>
+        <source>Wait longer</source>
+        <translation>Esperar más</translation>
+    </message>
+    <message>
+        <source>Create it, or correct its name.</source>
+        <translation>Créalo, o corrige su nombre.</translation>
+    </message>
+    <message>
+        <source>Add that key, or correct its name.</source>
+        <translation>Añade esa clave, o corrige su nombre.</translation>
+    </message>
+    <message>
+        <source>State its resources</source>
+        <translation>Declarar sus recursos</translation>
+    </message>
+    <message>
+        <source>Add that to each container.</source>
+        <translation>Añádelo a cada contenedor.</translation>
+    </message>
+    <message>
+        <source>Change its securityContext, or the label of the namespace.</source>
+        <translation>Cambia su securityContext, o la etiqueta del namespace.</translation>
+    </message>
+    <message>
+        <source>Keep its resources within that range.</source>
+        <translation>Mantén sus recursos dentro de ese rango.</translation>
+    </message>
+    <message>
+        <source>Raise the ResourceQuota, or ask for less.</source>
+        <translation>Sube la ResourceQuota o pide menos.</translation>
+    </message>
+    <message>
+        <source>Correct its nodeName, or let the Scheduler choose.</source>
+        <translation>Corrige su nodeName, o deja que elija el Scheduler.</translation>
+    </message>
+    <message>
+        <source>{pod} still has the earlier template. Delete that pod.</source>
+        <translation>{pod} aún tiene la plantilla anterior. Borra ese pod.</translation>
+    </message>
+    <message>
+        <source>Delete {pod}</source>
+        <translation>Borrar {pod}</translation>
+    </message>
+    <message>
+        <source>For that, create the pod anew.</source>
+        <translation>Para ello, crea el pod de nuevo.</translation>
+    </message>
+    <message>
+        <source>Bring {node} back</source>
+        <translation>Recuperar {node}</translation>
+    </message>
+    <message>
+        <source>Correct its schedulerName.</source>
+        <translation>Corrige su schedulerName.</translation>
+    </message>
+    <message>
+        <source>Remove the gate.</source>
+        <translation>Quita el scheduling gate.</translation>
+    </message>
+    <message>
+        <source>Add a worker.</source>
+        <translation>Añade un worker.</translation>
+    </message>
+    <message>
+        <source>Add a worker</source>
+        <translation>Añadir un worker</translation>
+    </message>
+    <message>
+        <source>Uncordon {node}</source>
+        <translation>Reabrir {node}</translation>
+    </message>
+    <message>
+        <source>Tolerate {taint}</source>
+        <translation>Tolerar {taint}</translation>
+    </message>
+    <message>
+        <source>Create a PersistentVolume that fits its claim.</source>
+        <translation>Crea un PersistentVolume que sirva para su claim.</translation>
+    </message>
+    <message>
+        <source>Create that class, or make the claim anew with another.</source>
+        <translation>Crea esa clase, o crea el claim de nuevo con otra.</translation>
+    </message>
+    <message>
+        <source>Create the StorageClass</source>
+        <translation>Crear la StorageClass</translation>
+    </message>
+    <message>
+        <source>Its limit became its request. State a smaller request.</source>
+        <translation>Su límite pasó a ser su solicitud. Declara una solicitud menor.</translation>
+    </message>
+    <message>
+        <source>Let the pod request less.</source>
+        <translation>Haz que el pod solicite menos.</translation>
+    </message>
+    <message>
+        <source>Request less</source>
+        <translation>Solicitar menos</translation>
+    </message>
+    <message>
+        <source>Ask for it only where nodes have it.</source>
+        <translation>Pídelo solo donde los nodos lo tengan.</translation>
+    </message>
+    <message>
+        <source>Its volume is on {node}, so it can run only there.</source>
+        <translation>Su volumen está en {node}, así que solo puede ejecutarse allí.</translation>
+    </message>
+    <message>
+        <source>Its volume is tied to {node}, and no machine has that name.</source>
+        <translation>Su volumen está ligado a {node}, y ninguna máquina se llama así.</translation>
+    </message>
+    <message>
+        <source>Its volume is on {node}. Restart that machine, so that it registers again.</source>
+        <translation>Su volumen está en {node}. Reinicia esa máquina, para que vuelva a registrarse.</translation>
+    </message>
+    <message>
+        <source>Its volume is on {node}. Bring that node back.</source>
+        <translation>Su volumen está en {node}. Recupera ese nodo.</translation>
+    </message>
+    <message>
+        <source>Its volume is on {node}. Uncordon that node.</source>
+        <translation>Su volumen está en {node}. Reabre ese nodo (uncordon).</translation>
+    </message>
+    <message>
+        <source>Its volume is on {node}. Remove the taint there.</source>
+        <translation>Su volumen está en {node}. Quita el taint de ese nodo.</translation>
+    </message>
+    <message>
+        <source>Label {node}</source>
+        <translation>Etiquetar {node}</translation>
+    </message>
+    <message>
+        <source>Label a node to match, or change what the pod asks for.</source>
+        <translation>Etiqueta un nodo para que coincida, o cambia lo que pide el pod.</translation>
+    </message>
+    <message>
+        <source>It asks for {node}. Bring that node back.</source>
+        <translation>Pide {node}. Recupera ese nodo.</translation>
+    </message>
+    <message>
+        <source>Bring a worker back, uncordon one, or add one.</source>
+        <translation>Recupera un worker, quita el cordón a otro, o añade uno.</translation>
+    </message>
+    <message>
+        <source>Bring a worker back, or add one.</source>
+        <translation>Recupera un worker, o añade uno.</translation>
+    </message>
+    <message>
+        <source>Uncordon a worker, or add one.</source>
+        <translation>Quita el cordón a un worker, o añade uno.</translation>
+    </message>
+    <message>
+        <source>It asks for {node}. Uncordon that node.</source>
+        <translation>Pide {node}. Reabre ese nodo (uncordon).</translation>
+    </message>
+    <message>
+        <source>Remove the taint of {node}, or tolerate it.</source>
+        <translation>Quita el taint de {node}, o toléralo.</translation>
+    </message>
+    <message>
+        <source>A node gives that port to one pod. Use a Service instead.</source>
+        <translation>Un nodo da ese puerto a un solo pod. Usa mejor un Service.</translation>
+    </message>
+    <message>
+        <source>Start the pod that it must join, or drop that rule.</source>
+        <translation>Arranca el pod al que debe unirse, o quita esa regla.</translation>
+    </message>
+    <message>
+        <source>Check its topologyKey, or drop that constraint.</source>
+        <translation>Revisa su topologyKey, o quita esa restricción.</translation>
+    </message>
+    <message>
+        <source>An old pod holds the room. Set maxUnavailable to 1, or add a worker.</source>
+        <translation>Un pod antiguo ocupa el sitio. Pon maxUnavailable a 1 o añade un worker.</translation>
+    </message>
+    <message>
+        <source>Let an old pod go first</source>
+        <translation>Retirar antes un pod antiguo</translation>
+    </message>
+    <message>
+        <source>Only certain nodes may take this pod.</source>
+        <translation>Solo ciertos nodos pueden aceptar este pod.</translation>
+    </message>
+    <message>
+        <source>Add a worker, or ask for fewer pods.</source>
+        <translation>Añade un worker o pide menos pods.</translation>
+    </message>
+    <message>
+        <source>it selects no pod</source>
+        <translation>no selecciona ningún pod</translation>
+    </message>
+    <message>
+        <source>No pod of its namespace has {selector}.</source>
+        <translation>Ningún pod de su namespace tiene {selector}.</translation>
+    </message>
+    <message>
+        <source>Correct the selector, or start such a pod.</source>
+        <translation>Corrige el selector, o arranca un pod así.</translation>
+    </message>
+    <message>
+        <source>it leads to port {port}, where nothing listens</source>
+        <translation>lleva al puerto {port}, donde nadie escucha</translation>
+    </message>
+    <message>
+        <source>Its pods listen on {ports}.</source>
+        <translation>Sus pods escuchan en {ports}.</translation>
+    </message>
+    <message>
+        <source>Correct its targetPort.</source>
+        <translation>Corrige su targetPort.</translation>
+    </message>
+    <message>
+        <source>its selector also matches {other}</source>
+        <translation>su selector también abarca {other}</translation>
+    </message>
+    <message>
+        <source>{other} has {selector}, too, and does not listen on {port}.</source>
+        <translation>{other} también tiene {selector}, y no escucha en {port}.</translation>
+    </message>
+    <message>
+        <source>Select a label that only {name} has.</source>
+        <translation>Selecciona una etiqueta que solo tenga {name}.</translation>
+    </message>
+    <message>
+        <source>Select only {name}</source>
+        <translation>Seleccionar solo {name}</translation>
+    </message>
+    <message>
+        <source>{name} listens only on 127.0.0.1</source>
+        <translation>{name} solo escucha en 127.0.0.1</translation>
+    </message>
+    <message>
+        <source>Port {port} answers only inside the pod.</source>
+        <translation>El puerto {port} solo responde dentro del pod.</translation>
+    </message>
+    <message>
+        <source>Let the program listen on 0.0.0.0.</source>
+        <translation>Haz que el programa escuche en 0.0.0.0.</translation>
+    </message>
+    <message>
+        <source>the kubelet will try again</source>
+        <translation>el kubelet volverá a intentarlo</translation>
+    </message>
+    <message>
+        <source>it ends with 0, and is always restarted</source>
+        <translation>termina con 0, y siempre se reinicia</translation>
+    </message>
+    <message>
+        <source>{node} is not Ready: {why}.</source>
+        <translation>{node} no está Ready: {why}.</translation>
     </message>
 </context>
 <context>

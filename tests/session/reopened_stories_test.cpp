@@ -157,7 +157,7 @@ private Q_SLOTS:
         const auto player = visitedSite();
         act(*player, powerCut(), 8 * 60);
         const views::Caption original = player->moment()->frame.caption;
-        QVERIFY2(original.rest.contains("Visits failed for"), qPrintable(original.rest));
+        QVERIFY2(original.rest.contains("visits failed for"), qPrintable(original.rest));
 
         const auto reopened = fromSavedState(player->documentToKeep());
         QCOMPARE(reopened->moment()->frame.caption, original);
@@ -256,7 +256,7 @@ private Q_SLOTS:
 
         const views::Caption caption = player->moment()->frame.caption;
         QCOMPARE(caption.outcome, Outcome::Met);
-        QVERIFY2(caption.rest.contains("Visits failed for"), qPrintable(caption.rest));
+        QVERIFY2(caption.rest.contains("visits failed for"), qPrintable(caption.rest));
     }
 
     void nothingIsDrawnOfAnUnknownPast() {

@@ -346,8 +346,7 @@ private Q_SLOTS:
         const cluster::VisitorsPicture visitors = player.moment()->frame.picture->visitors[0];
         const std::int64_t lost = visitors.refused + visitors.timedOut - before;
         QVERIFY2(lost > 100 &&
-                     said.endsWith(
-                         QStringLiteral("dropped the lost pods. In all, %1 failed.").arg(lost)),
+                     said.endsWith(QStringLiteral("dropped the lost pods: %1 in all.").arg(lost)),
                  qPrintable(said));
     }
 
@@ -407,7 +406,7 @@ private Q_SLOTS:
 
         begins(concluded(player, 150), "The cluster works without control-plane-");
         QVERIFY(!player.moment()->story->meanwhile.podsStopped);
-        QCOMPARE(rows(player).at(0), "web ×6: 6 of 6 run");
+        QCOMPARE(rows(player).at(0), "web ×6: Reached 6 of 6");
         QVERIFY(rows(player).at(1).contains("Taken over in"));
     }
 

@@ -211,7 +211,7 @@ private Q_SLOTS:
             QVERIFY(told.outcomeAfter(sim::milliseconds(100)) != story::Outcome::Met);
         service["metadata"]["labels"]["again"] = "yes";
         const QString said = told.after(cluster::ApplyObjects{{service}, "web"}, 30);
-        QVERIFY(said.contains("targetPort") && said.endsWith("has a wrong targetPort."));
+        QVERIFY(said.contains("targetPort") && said.endsWith("where nothing listens."));
         service["spec"]["ports"][0]["targetPort"] = 80;
         QVERIFY(told.after(cluster::ApplyObjects{{service}, "web"}, 30)
                     .endsWith("All visitors get an answer."));
@@ -363,7 +363,7 @@ private Q_SLOTS:
             "cfg";
         const base::Json first = tests::Story::deployment("first", 1, "100m", "64Mi");
         QVERIFY(told.after(cluster::ApplyObjects{{first, web}, "both"}, 60)
-                    .endsWith("Provide what it needs."));
+                    .endsWith("Create it, or correct its name."));
         const base::Json config = base::Json::parse(R"({"apiVersion": "v1", "kind": "ConfigMap",
             "metadata": {"name": "cfg"}})");
         QVERIFY(told.after(cluster::ApplyObjects{{config}, "cfg"}, 60)

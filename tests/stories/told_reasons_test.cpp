@@ -70,7 +70,8 @@ private Q_SLOTS:
 
         const QString said = told.applyYaml(
             service("web", "selector: {app: web}, ports: [{port: 80, targetPort: 8080}]"));
-        QCOMPARE(said, "The Service web leads to port 8080, where nothing listens. Its pods listen "
+        QCOMPARE(said, "Calls to the Service web fail: it leads to port 8080, where nothing "
+                       "listens. Its pods listen "
                        "on 80. Correct its targetPort.");
         told.applyYaml(service("web", web80));
         QCOMPARE(told.outcomeAfter({}), story::Outcome::Met);

@@ -28,6 +28,7 @@ struct Caption {
     bool welcomes = false;                      // Nobody has done anything yet.
     qsizetype actorAt = 0, actorLength = 0;     // The name in `bold` that is marked.
     std::optional<story::Outcome> outcome = {}; // Only a story's conclusion has one.
+    api::ObjectId diagnosed = {}; // The caption tells of its diagnosis, if it has one.
 
     friend bool operator==(const Caption&, const Caption&) = default;
 };

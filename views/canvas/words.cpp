@@ -331,7 +331,8 @@ Caption captionText(const story::Conclusion& conclusion) {
             .rest = sentenceText(conclusion.why),
             .actorAt = said.actor.empty() ? 0 : toQString(said.before).size(),
             .actorLength = toQString(said.actor).size(),
-            .outcome = conclusion.outcome};
+            .outcome = conclusion.outcome,
+            .diagnosed = conclusion.diagnosed};
 }
 
 } // namespace maqueta::views

@@ -36,7 +36,7 @@ void keepSymptoms(cluster::Picture& picture) {
     };
     silence(picture.workloads);
     silence(picture.autoscalers);
-    for (cluster::ServicePicture& service : picture.services) service.closedPort = 0;
+    picture.diagnoses.clear();
     // A stopped process shows on its chip, and its menu starts it. Other faults keep their badges,
     // because they are healed there.
     std::erase_if(picture.faults, [](const cluster::FaultPicture& fault) {
@@ -47,9 +47,10 @@ void keepSymptoms(cluster::Picture& picture) {
 void SpoilerFilter::drawOver(views::Frame& frame) {
     frame.switches = lessons::allowed(cluster::PowerOff{}, tools_).ok();
     frame.machines = tools_.machines;
-    if (hidesCauses()) {
+    if (hidesCauses() || !frame.picture->diagnoses.empty()) {
         auto picture = std::make_shared<cluster::Picture>(*frame.picture);
-        keepSymptoms(*picture);
+        for (cluster::Diagnosis& diagnosis : picture->diagnoses) diagnosis.dropRemedy();
+        if (hidesCauses()) keepSymptoms(*picture);
         frame.picture = std::move(picture);
     }
     if (!frame.application) return;

@@ -117,13 +117,9 @@ void EditorConnections::connectBoard() {
     });
     connect(workspace_.caption, &views::CaptionStrip::problemWanted, canvas,
             &CanvasView::showProblem);
-    connect(workspace_.caption, &views::CaptionStrip::offerTaken, this,
-            &EditorConnections::takeOffer);
 }
 
 void EditorConnections::takeOffer() {
-    if (QAction* skip = workspace_.registry->action("skipWait"); skip->isEnabled())
-        return skip->trigger();
 
     const views::Frame frame = workspace_.canvas->currentFrame();
     workspace_.canvas->setFocus();
@@ -236,6 +232,7 @@ void EditorConnections::setMoment(const Moment& moment) {
 void EditorConnections::prepare(const Moment& moment, Display& display) {
     const bool captionIsFree = moment.lesson.id.isEmpty() && !moment.exercise && !moment.comparison;
     if (captionIsFree) tellOfSubject(workspace_.canvas->subject(), moment, part_, display);
+    display.takeOffer = [this] { takeOffer(); };
 }
 
 // The panel takes room from the picture, which must not move below a hand that drags.

@@ -269,6 +269,11 @@ private:
     }
 
     void noteMeasurement(const ScaleDecision& decision, ScaleMemory& memory) {
+        memory.measuredFrom.reset();
+        for (const api::PodUsage& pod : target_.measured)
+            memory.measuredFrom =
+                std::min(pod.at - pod.window, memory.measuredFrom.value_or(pod.at));
+
         const bool keepsNumber = !decision.rescale && !decision.failed && decision.sum.pods > 0;
         if (memory.measuredSince || !keepsNumber) return;
 

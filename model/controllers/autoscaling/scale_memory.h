@@ -31,6 +31,7 @@ struct ScaleMemory {
     std::string scaled; // "Deployment/web"
     ScaleSum lastSum;
     bool measuredSince = true;
+    std::optional<sim::Time> measuredFrom; // The oldest sample of its last measurement began then.
 };
 using ScaleMemories = sim::PersistentMap<Key, ScaleMemory>;
 

@@ -214,6 +214,9 @@ std::size_t addRestoredObjects(StoreDraft& draft, std::span<const RestoredObject
 std::array<const char*, 2> wordsOfRestoredMember(const StoreDraft& draft, std::size_t member,
                                                  bool hasCopy) {
     const cluster::ProcessPicture& process = draft.processOf(member);
+    if (process.hasOtherCopy)
+        return {MAQUETA_TEXT("Store", "has the copy of another snapshot"),
+                MAQUETA_TEXT("Store", "another copy")};
     if (hasCopy && process.leads)
         return {MAQUETA_TEXT("Store", "has the same copy, and leads"),
                 MAQUETA_TEXT("Store", "etcd leader")};
@@ -244,8 +247,9 @@ void addRestoredMembers(StoreDraft& draft, const Box& row, Point from) {
                  .badges.empty();
 
         const bool isReplaced = draft.store.restore->replacedAt.has_value();
-        const bool hasCopy = isReplaced && draft.store.members[member].data ==
-                                               cluster::MemberPicture::Data::OfCluster;
+        const bool hasCopy =
+            isReplaced && !draft.processOf(member).hasOtherCopy &&
+            draft.store.members[member].data == cluster::MemberPicture::Data::OfCluster;
         const auto [whole, brief] = wordsOfRestoredMember(draft, member, hasCopy);
         const DrawnText::Style style = isReplaced && !hasCopy ? warningText : usualText;
         TextRow line(draft.sketch, draft.addMember(member, lineOf(inner, 1, 2)),

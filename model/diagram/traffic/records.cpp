@@ -66,12 +66,6 @@ RecordTrouble withoutReadyPod(bool hasPods, const cluster::Trouble& ofPod) {
              {{"plain", plain}, {"why", ofPod.plain}}}};
 }
 
-RecordTrouble withClosedPort(const cluster::ServicePicture& service) {
-    const base::Sentence plain{MAQUETA_TEXT("Application", "nothing at port {port}"),
-                               {{"port", std::to_string(service.closedPort)}}};
-    return {{MAQUETA_TEXT("Application", "wrong targetPort")}, plain, plain};
-}
-
 base::Sentence protectsWhom(const std::vector<ObjectId>& workloads) {
     constexpr std::size_t mostNames = 2;
     if (workloads.empty()) return {MAQUETA_TEXT("Application", "protects no pod")};
@@ -112,8 +106,9 @@ public:
 
         if (const Problem* problem = problems_[record.id])
             record.trouble = recordTroubleOf(*problem);
-        else if (service.closedPort != 0)
-            record.trouble = withClosedPort(service);
+        else if (const cluster::Diagnosis* found = picture_.diagnosisOf(record.id);
+                 found && service.ready > 0)
+            record.trouble = {headlineOf(found->cause), found->evidence, found->cause.plain};
         else if (service.ready == 0 && service.type != "ExternalName")
             record.trouble = troubleOfPods(workloads);
         return record;

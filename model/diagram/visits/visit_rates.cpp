@@ -31,6 +31,7 @@ struct VisitTally {
 std::string_view whereLost(const VisitStep& step) {
     if (const std::string_view blamed = blamedPod(step); !blamed.empty()) return blamed;
     if (step.end == FlowEnd::NoEndpoints) return step.service;
+    if (!step.machine.empty()) return step.machine;
     if (step.end == FlowEnd::NoDns) return {};
     return step.to;
 }
@@ -43,12 +44,12 @@ struct RecentVisits {
     std::set<std::string_view> services;
     int seconds = 0;
 
-    void add(const VisitStep& step, std::int64_t visits, int age) {
+    void add(const VisitStep& step, std::int64_t visits, int age, bool isPresent) {
         services.insert(step.service);
         const bool sentToPod = step.end == FlowEnd::Served || step.end == FlowEnd::Lost ||
                                step.end == FlowEnd::NotLetIn;
         if (sentToPod) got[step.to].add(visits, age);
-        if (step.end == FlowEnd::Served) return;
+        if (step.end == FlowEnd::Served || !isPresent) return;
 
         auto& [tally, last] = lost[{step.end, whereLost(step)}];
         tally.add(visits, age);
@@ -67,7 +68,8 @@ RecentVisits recentVisitsOf(const cluster::Picture& picture) {
             if (age >= window) continue;
             recent.seconds = std::max(recent.seconds, age + 1);
             for (const cluster::FlowSecond::Flow& flow : second->flows)
-                recent.add(second->stepOf(flow), flow.visits, age);
+                recent.add(second->stepOf(flow), flow.visits, age,
+                           sim::seconds(age) < group.lately.period);
         }
     return recent;
 }
@@ -80,6 +82,9 @@ std::int32_t podCalled(const cluster::Picture& picture, std::string_view name) {
 }
 
 std::string_view blamedPod(const VisitStep& step) {
+    using enum cluster::LossCause;
+    if (step.cause == SlowLink || step.cause == LossyLink) return {};
+
     switch (step.end) {
     case FlowEnd::Lost:
     case FlowEnd::AnswerLost:
@@ -114,11 +119,8 @@ VisitRates visitRatesOf(const cluster::Picture& picture) {
         // Averaged since the first lost visit, so that a new loss shows its full rate at once.
         const auto& [tally, step] = counted;
         const double rate = static_cast<double>(tally.visits) / (tally.oldest + 1);
-        constexpr int longestSilence = 5;
-        const bool isInSummary = sim::seconds(tally.newest) < cluster::VisitSummary::period;
-        if (isInSummary && !tally.ended(rate) &&
-            (tally.newest < longestSilence || tally.oldest > tally.newest))
-            out.losses.push_back({step, podCalled(picture, blamedPod(step)), rate});
+
+        out.losses.push_back({step, podCalled(picture, blamedPod(step)), rate});
     }
     std::ranges::stable_sort(out.losses, std::greater(), &VisitLoss::perSecond);
 

@@ -227,6 +227,8 @@ std::string DataFolders::found(network::ProcessId member, const base::Json& plan
     content.root.revision = content.revision;
     const std::uint64_t clusterId =
         base::hashBytes(base::joined(urls, ",") + api::codec::textAt(plan, "token"));
+    of(member).founded = clusterId;
+    of(member).foundedAt = content.revision;
     use(member, store::freshFromSnapshot(content, w_.hostOf(member).raftId, clusterId, voters));
     return {};
 }

@@ -174,8 +174,6 @@ std::vector<ContainerPicture> containersOf(const api::Pod& pod) {
             if (status.name != c.name) continue;
             out.state = stateOf(status);
             out.restarts = status.restartCount;
-            out.outOfMemory =
-                (status.state.finishedAt ? status.state : status.lastState).reason == "OOMKilled";
         }
     };
     for (const api::Container& c : pod.spec->initContainers)
@@ -353,7 +351,8 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     pod.picture = picture;
     pod.controller = controllerNameOf(&object);
     pod.finished = object.finished();
-    pod.waitsForOthers = object.nodeName.empty() && !api::claimsOf(object).empty();
+    const bool lacksData = picture->trouble && picture->trouble->has(Trouble::Cause::Data);
+    pod.waitsForOthers = lacksData || (object.nodeName.empty() && !api::claimsOf(object).empty());
     pod.cpuMilli = pod.picture->cpuMilli;
     pod.memory = pod.picture->memory;
     pod.devices = pod.picture->devices;

@@ -3,7 +3,6 @@
 
 #include "base/quantity.h"
 #include "base/strings.h"
-#include "picture/words/pod_trouble.h"
 #include "scheduler/framework/status.h"
 
 #include <algorithm>
@@ -12,7 +11,7 @@
 namespace maqueta::cluster {
 namespace {
 
-using Cause = SchedulerRefusal::Cause;
+using Cause = Trouble::Cause;
 
 struct RefusalCause {
     std::string_view mark;       // A substring of the scheduler's reason.
@@ -21,6 +20,7 @@ struct RefusalCause {
     Cause kind = Cause::Other;
 };
 
+constexpr const char* pendingWord = "Pending";
 constexpr const char* noNodeReady = MAQUETA_TEXT("Trouble", "no worker is ready");
 constexpr const char* isNotReady = MAQUETA_TEXT("Trouble", "is not ready");
 constexpr const char* lacksMemory = MAQUETA_TEXT("Trouble", "lacks memory");
@@ -38,15 +38,15 @@ constexpr const char* noWorker = MAQUETA_TEXT("Trouble", "there is no worker");
 // workers, because a control plane may have room and refuse the pod only for its taint.
 constexpr RefusalCause refusalCauses[] = {
     {"Insufficient cpu", MAQUETA_TEXT("Trouble", "no worker has {cpu} free"),
-     MAQUETA_TEXT("Trouble", "lacks CPU")},
+     MAQUETA_TEXT("Trouble", "lacks CPU"), Cause::Room},
     {"Insufficient memory", MAQUETA_TEXT("Trouble", "no worker has {memory} of memory free"),
-     lacksMemory},
+     lacksMemory, Cause::Room},
     {"Insufficient ephemeral-storage", MAQUETA_TEXT("Trouble", "no worker has enough disk free"),
-     MAQUETA_TEXT("Trouble", "lacks disk space")},
+     MAQUETA_TEXT("Trouble", "lacks disk space"), Cause::Room},
     {"Insufficient ", MAQUETA_TEXT("Trouble", "no worker has enough {rest} free"),
      MAQUETA_TEXT("Trouble", "lacks {rest}")},
     {"Too many pods", MAQUETA_TEXT("Trouble", "every worker is full of pods"),
-     MAQUETA_TEXT("Trouble", "is full of pods")},
+     MAQUETA_TEXT("Trouble", "is full of pods"), Cause::Room},
     {"{node.kubernetes.io/not-ready", noNodeReady, isNotReady},
     {"{node.kubernetes.io/unreachable", noNodeReady, isNotReady},
     {"{node.kubernetes.io/memory-pressure",
@@ -59,9 +59,9 @@ constexpr RefusalCause refusalCauses[] = {
     {"PersistentVolume's node affinity", volumeElsewhere, lacksVolume},
     {"no available volume zone", volumeElsewhere, lacksVolume},
     {"node affinity/selector", MAQUETA_TEXT("Trouble", "no node has the labels it asks for"),
-     lacksLabel, Cause::NoLabels},
+     lacksLabel, Cause::Labels},
     {"missing required label", MAQUETA_TEXT("Trouble", "no node has the label it spreads by"),
-     lacksLabel},
+     lacksLabel, Cause::Spread},
     {"satisfy plugin", MAQUETA_TEXT("Trouble", "the node it asks for is not there"),
      MAQUETA_TEXT("Trouble", "is not the one it asks for"), Cause::OtherNode},
     {"requested node name", MAQUETA_TEXT("Trouble", "the node it asks for is not there"),
@@ -69,13 +69,13 @@ constexpr RefusalCause refusalCauses[] = {
     {"affinity terms conflict",
      MAQUETA_TEXT("Trouble", "its affinity rules contradict each other")},
     {"anti-affinity rules", MAQUETA_TEXT("Trouble", "anti-affinity keeps it off every worker"),
-     MAQUETA_TEXT("Trouble", "is near a pod it must avoid")},
+     MAQUETA_TEXT("Trouble", "is near a pod it must avoid"), Cause::AntiAffinity},
     {"pod affinity rules", MAQUETA_TEXT("Trouble", "no node is near the pod it must join"),
-     MAQUETA_TEXT("Trouble", "is far from the pod it must join")},
+     MAQUETA_TEXT("Trouble", "is far from the pod it must join"), Cause::Affinity},
     {"topology spread", MAQUETA_TEXT("Trouble", "its pods would be spread unevenly"),
-     MAQUETA_TEXT("Trouble", "would upset the spread")},
+     MAQUETA_TEXT("Trouble", "would upset the spread"), Cause::Spread},
     {"free ports", MAQUETA_TEXT("Trouble", "its host port is taken on every worker"),
-     MAQUETA_TEXT("Trouble", "has its port taken")},
+     MAQUETA_TEXT("Trouble", "has its port taken"), Cause::HostPort},
     {"max volume count", MAQUETA_TEXT("Trouble", "no node can attach another volume"),
      MAQUETA_TEXT("Trouble", "is full of volumes")},
     {"no available disk", diskInUse, MAQUETA_TEXT("Trouble", "has its volume in use")},
@@ -86,7 +86,8 @@ constexpr RefusalCause refusalCauses[] = {
     {"is being deleted", MAQUETA_TEXT("Trouble", "its claim {name} is being deleted")},
     {"pod is not owner", MAQUETA_TEXT("Trouble", "its claim belongs to another pod")},
     {"ephemeral volume controller", MAQUETA_TEXT("Trouble", "its claim has not been made yet")},
-    {"persistentvolumeclaim \"", MAQUETA_TEXT("Trouble", "its claim {name} is missing")},
+    {"persistentvolumeclaim \"", MAQUETA_TEXT("Trouble", "its claim {name} is missing"), nullptr,
+     Cause::NoClaim},
     {"PersistentVolume", noVolume, nullptr, Cause::NoVolume},
     {"persistentvolume", volumeGone},
     {"StorageClass", noVolume, nullptr, Cause::NoVolume},
@@ -113,9 +114,6 @@ struct FoundCause {
              {"name", std::string(quoted.substr(0, quoted.find('"')))},
              {"rest", std::string(reason.substr(reason.find(cause->mark) + cause->mark.size()))}},
             {{"cpu", cpusInWords(pod.cpuMilli)}}};
-    }
-    SchedulerRefusal alone(const PodPicture& pod) const {
-        return {said(cause->alone, pod), cause->kind};
     }
 };
 
@@ -166,9 +164,10 @@ std::string withoutPreemption(std::string_view text) {
     return std::string(scheduler::withoutPostFilters(text));
 }
 
-SchedulerRefusal plainRefusal(std::string_view message, const PodPicture& pod) {
+Trouble plainRefusal(std::string_view message, const PodPicture& pod) {
     message = reasonsInRefusal(message);
     std::vector<FoundCause> found;
+    std::vector<Cause> causes;
     bool anyUnknown = false;
     while (!message.empty()) {
         const std::string_view reason = message.substr(0, message.find(", "));
@@ -181,21 +180,30 @@ SchedulerRefusal plainRefusal(std::string_view message, const PodPicture& pod) {
             continue;
         }
         FoundCause one{cause, reason, 0};
-        if (!cause->among) return one.alone(pod);
+        if (!cause->among) return {pendingWord, one.said(cause->alone, pod), {cause->kind}};
+        causes.push_back(cause->kind);
         std::from_chars(reason.data(), reason.data() + reason.size(), one.nodes);
         addFoundCause(found, one);
     }
-    if (anyUnknown) return {{MAQUETA_TEXT("Trouble", "no node can take it")}};
+    if (anyUnknown) return {pendingWord, {MAQUETA_TEXT("Trouble", "no node can take it")}, causes};
 
     // A pod that names its node, as a DaemonSet's does, is kept out by that node's reason alone.
     const auto elsewhere = [](const FoundCause& f) { return f.cause->kind == Cause::OtherNode; };
     const bool named = found.size() > 1 && std::erase_if(found, elsewhere) > 0;
-    if (found.empty()) return {{noWorker}};
-    if (found.size() == 1 && !named) return found.front().alone(pod);
-    return {{named ? MAQUETA_TEXT("Trouble", "its node {reasons}")
+    if (found.empty()) return {pendingWord, {noWorker}};
+    if (found.size() == 1 && !named)
+        return {pendingWord, found[0].said(found[0].cause->alone, pod), causes};
+    return {pendingWord,
+            {named ? MAQUETA_TEXT("Trouble", "its node {reasons}")
                    : MAQUETA_TEXT("Trouble", "every worker {reasons}"),
              {},
-             {{"reasons", listOfCauses(std::move(found), pod)}}}};
+             {{"reasons", listOfCauses(std::move(found), pod)}}},
+            causes};
+}
+
+bool needsAnotherNode(const Trouble& trouble) {
+    return trouble.has(Cause::Room) || trouble.has(Cause::AntiAffinity) ||
+           trouble.has(Cause::HostPort);
 }
 
 base::Sentence plainRejection(std::string_view reason) {

@@ -7,7 +7,9 @@
 #include "base/strings.h"
 #include "images/catalogue.h"
 #include "node/images.h"
+#include "node/pod/needs.h"
 #include "node/runtime.h"
+#include "picture/words/pod_refusal.h"
 #include "scheduler/framework/registry.h"
 #include "scheduler/framework/status.h"
 
@@ -17,58 +19,89 @@
 namespace maqueta::cluster {
 namespace {
 
+using Cause = Trouble::Cause;
 using StateType = api::ContainerState::Type;
 
 // A volume is made and attached within this time when all goes well.
 constexpr sim::Duration volumePatience = sim::seconds(15);
 
-constexpr const char* startupFails = MAQUETA_TEXT("Trouble", "its startup probe fails");
-constexpr const char* cannotStart = MAQUETA_TEXT("Trouble", "it cannot start");
-constexpr const char* commandMissing = MAQUETA_TEXT("Trouble", "its command was not found");
-constexpr const char* commandDenied = MAQUETA_TEXT("Trouble", "its command may not be run");
+Trouble troubleFor(Cause cause, const char* plain, base::SentenceFields fields = {}) {
+    return {{}, {plain, std::move(fields)}, {cause}};
+}
+
+Trouble startupFails() {
+    return troubleFor(Cause::StartupProbe, MAQUETA_TEXT("Trouble", "its startup probe fails"));
+}
+
+Trouble cannotStart() {
+    return troubleFor(Cause::Other, MAQUETA_TEXT("Trouble", "it cannot start"));
+}
+
+// The kubelet's message stands until it tries again, so the store tells whether it still holds.
+Trouble troubleOfData(const store::Root& root, const api::Pod& pod, const node::Need& need) {
+    const api::Object* object = api::ClusterView(root).get(need.kind, pod.meta.ns, need.name);
+    const std::string kind(api::info(need.kind).name);
+    if (node::lackOf(need, object).empty())
+        return troubleFor(Cause::DataHasCome,
+                          MAQUETA_TEXT("Trouble", "the kubelet will try again"));
+    if (need.key.empty()) return {{}, missingObject(kind, need.name), {Cause::Data}};
+    return troubleFor(Cause::Data, keyMissing,
+                      {{"kind", kind}, {"name", need.name.str()}, {"key", need.key.str()}});
+}
 
 // The kubelet says `secret "db" not found` or `couldn't find key url in Secret shop/db`.
-base::Sentence plainLack(std::string_view message) {
+Trouble plainLack(const store::Root& root, const api::Pod& pod, std::string_view message) {
+    using enum api::Kind;
     if (base::contains(message, "runAsNonRoot") || base::contains(message, "non-root policy"))
-        return {MAQUETA_TEXT("Trouble", "it may not run as root")};
+        return troubleFor(Cause::Root, MAQUETA_TEXT("Trouble", "it may not run as root"));
+
     constexpr std::string_view opening = "couldn't find key ";
     if (message.starts_with(opening)) {
         message.remove_prefix(opening.size());
-        return {keyMissing,
-                {{"kind", base::contains(message, " in Secret ") ? "Secret" : "ConfigMap"},
-                 {"name", std::string(message.substr(message.rfind('/') + 1))},
-                 {"key", std::string(message.substr(0, message.find(' ')))}}};
+        return troubleOfData(root, pod,
+                             {base::contains(message, " in Secret ") ? Secret : ConfigMap,
+                              api::Text(message.substr(message.rfind('/') + 1)),
+                              api::Text(message.substr(0, message.find(' '))),
+                              {}});
     }
+
     const auto [kind, quoted] = base::cut(message, '"');
     if (!base::isAmong(kind, {"secret ", "configmap "}) || !quoted.ends_with(" not found"))
-        return {cannotStart};
-    return missingObject(kind == "secret " ? "Secret" : "ConfigMap", base::cut(quoted, '"').first);
+        return cannotStart();
+    return troubleOfData(
+        root, pod,
+        {kind == "secret " ? Secret : ConfigMap, api::Text(base::cut(quoted, '"').first), {}, {}});
 }
 
-base::Sentence plainEnd(const api::Container& container, const api::ContainerState& end,
-                        bool again) {
+Trouble plainEnd(const api::Container& container, const api::ContainerState& end, bool again) {
     if (end.reason == "OOMKilled") {
         const base::Quantity* limit = container.limits.find("memory");
-        if (!limit) return {MAQUETA_TEXT("Trouble", "it ran out of memory")};
-        return {MAQUETA_TEXT("Trouble", "it needs more memory than {limit}"),
-                {{"limit", limit->text()}}};
+        if (!limit)
+            return troubleFor(Cause::OutOfMemory, MAQUETA_TEXT("Trouble", "it ran out of memory"));
+        return troubleFor(Cause::OutOfMemory,
+                          MAQUETA_TEXT("Trouble", "it needs more memory than {limit}"),
+                          {{"limit", limit->text()}});
     }
     if (end.reason == "Unknown" || end.reason == "ContainerStatusUnknown")
-        return {MAQUETA_TEXT("Trouble", "its container ended for an unknown reason")};
+        return troubleFor(Cause::Other,
+                          MAQUETA_TEXT("Trouble", "its container ended for an unknown reason"));
     if (end.type == StateType::Terminated && end.exitCode == 0)
-        return {MAQUETA_TEXT("Trouble", "its program keeps ending")};
-    if (end.reason == "StartError")
-        return {base::contains(end.message, "permission denied") ? commandDenied
-                : base::contains(end.message, "not found") ||
-                        base::contains(end.message, "no such file or directory")
-                    ? commandMissing
-                    : cannotStart};
-    // A shell ends with these two codes when it cannot run a program.
-    if (end.exitCode == 127) return {commandMissing};
-    if (end.exitCode == 126) return {commandDenied};
-    if (again) return {MAQUETA_TEXT("Trouble", "it keeps crashing")};
-    return {MAQUETA_TEXT("Trouble", "it crashed with exit code {code}"),
-            {{"code", std::to_string(end.exitCode)}}};
+        return troubleFor(Cause::Ends,
+                          MAQUETA_TEXT("Trouble", "it ends with 0, and is always restarted"));
+
+    // A shell ends with 126 or 127 when it cannot run a program.
+    const auto startSays = [&](const char* words) {
+        return end.reason == "StartError" && base::contains(end.message, words);
+    };
+    if (end.exitCode == 126 || startSays("permission denied"))
+        return troubleFor(Cause::Command, MAQUETA_TEXT("Trouble", "its command may not be run"));
+    if (end.exitCode == 127 || startSays("not found") || startSays("no such file or directory"))
+        return troubleFor(Cause::Command, MAQUETA_TEXT("Trouble", "its command was not found"));
+    if (end.reason == "StartError") return cannotStart();
+
+    if (again) return troubleFor(Cause::Crash, MAQUETA_TEXT("Trouble", "it keeps crashing"));
+    return troubleFor(Cause::Crash, MAQUETA_TEXT("Trouble", "it crashed with exit code {code}"),
+                      {{"code", std::to_string(end.exitCode)}});
 }
 
 // Why a whole pod was ended or not let in, after pkg/kubelet/eviction, nodeshutdown and lifecycle.
@@ -119,16 +152,17 @@ base::Sentence plainVerdict(std::string_view reason, std::string_view message) {
 }
 
 // The scheduler's message names neither the class nor the label that somebody may have misspelt.
-base::Sentence withMistakeNamed(const SchedulerRefusal& refusal, const api::Pod& pod,
-                                const base::Sentence& missing) {
-    if (refusal.cause == SchedulerRefusal::Cause::NoVolume && !missing.empty()) return missing;
-    if (refusal.cause != SchedulerRefusal::Cause::NoLabels || pod.spec->nodeSelector.empty() ||
-        pod.spec->nodeAffinity->required)
-        return refusal.plain;
+Trouble withMistakeNamed(Trouble refusal, const api::Pod& pod, const base::Sentence& missing) {
+    const bool lacksOnlyLabels = refusal.causes == std::vector{Cause::Labels};
+    if (refusal.causes == std::vector{Cause::NoVolume} && !missing.empty()) refusal.plain = missing;
+    if (!lacksOnlyLabels || pod.spec->nodeSelector.empty() || pod.spec->nodeAffinity->required)
+        return refusal;
+
     const std::string labels = base::joined(pod.spec->nodeSelector, ",", [](const auto& label) {
         return label.first + "=" + label.second;
     });
-    return {MAQUETA_TEXT("Trouble", "no node has {labels}"), {{"labels", labels}}};
+    refusal.plain = {MAQUETA_TEXT("Trouble", "no node has {labels}"), {{"labels", labels}}};
+    return refusal;
 }
 
 // A later scheduler does not say which taints keep a pod away, so they are read from the nodes.
@@ -178,28 +212,31 @@ TimedTrouble troubleWithoutNode(const store::Root& root, const api::Pod& pod,
     if (!scheduler::profileOf(pod))
         return {{"Pending",
                  {MAQUETA_TEXT("Trouble", "its scheduler {name} is missing"),
-                  {{"name", pod.spec->schedulerName.str()}}}}};
+                  {{"name", pod.spec->schedulerName.str()}}},
+                 {Cause::Scheduler}}};
     if (known.reason == "SchedulingGated")
-        return {{known.reason, {MAQUETA_TEXT("Trouble", "a scheduling gate holds it back")}}};
+        return {{known.reason,
+                 {MAQUETA_TEXT("Trouble", "a scheduling gate holds it back")},
+                 {Cause::Gate}}};
     if (!pod.status.nominatedNodeName.empty())
         return {{"Pending", {MAQUETA_TEXT("Trouble", "other pods are making room for it")}}};
     const sim::Time late = known.created + volumePatience;
     if (known.message.empty()) {
         if (known.obstacle.empty()) return {};
         const base::Sentence plain{MAQUETA_TEXT("Trouble", "its claim has no volume")};
-        return {{"Pending", missing.empty() ? plain : missing}, late};
+        return {{"Pending", missing.empty() ? plain : missing, {Cause::NoVolume}}, late};
     }
     const bool usual = base::contains(known.message, "unbound immediate") ||
                        base::contains(known.message, "ephemeral volume controller");
     const std::string message = anyNodeIsCordoned ? known.message : withoutCordons(known.message);
-    return {{"Pending", withMistakeNamed(plainRefusal(withTaintsNamed(message, root, pod), known),
-                                         pod, missing)},
-            usual ? late : sim::Time{}};
+    return {
+        withMistakeNamed(plainRefusal(withTaintsNamed(message, root, pod), known), pod, missing),
+        usual ? late : sim::Time{}};
 }
 
 TimedTrouble troubleOfVolumes(const api::Pod& pod, const base::Sentence& missing) {
     const std::string word = api::printing::rowOf(pod).reason;
-    if (!missing.empty()) return {{word, missing}};
+    if (!missing.empty()) return {{word, missing, {Cause::Data}}};
     return {{word, {MAQUETA_TEXT("Trouble", "its volume is not attached")}},
             (pod.status.startTime ? *pod.status.startTime : pod.meta.creationTime) +
                 volumePatience};
@@ -214,24 +251,23 @@ TimedTrouble troubleOfRunning(const PodEvidence& evidence, const api::Pod& pod,
     const api::ContainerState& last = status.lastState;
     const bool starting = !status.started && container.startupProbe;
     if (starting && status.restartCount > 0 && fatalProbeOf(evidence, pod, status) == "Startup")
-        return {{{}, {startupFails}}};
+        return {startupFails()};
 
     const base::JsonRef& asked = starting ? container.startupProbe : container.readinessProbe;
     if (!status.ready && asked && (starting || status.restartCount < 2)) {
         const api::Probe& probe = api::readProbe(asked);
         const std::int64_t patience =
             probe.initialDelaySeconds + std::int64_t{probe.periodSeconds} * probe.failureThreshold;
-        return {
-            {{}, {starting ? startupFails : MAQUETA_TEXT("Trouble", "its readiness probe fails")}},
-            started + sim::seconds(patience)};
+        return {starting ? startupFails()
+                         : troubleFor(Cause::ReadinessProbe,
+                                      MAQUETA_TEXT("Trouble", "its readiness probe fails")),
+                started + sim::seconds(patience)};
     }
-    if (!status.ready && asked) return {{{}, plainFailure(evidence, pod, container, status)}};
+    if (!status.ready && asked) return {plainFailure(evidence, pod, container, status)};
     if (status.restartCount < 2 || !last.startedAt || !last.finishedAt) return {};
     const sim::Duration lived = *last.finishedAt - *last.startedAt;
     if (lived > sim::seconds(60)) return {};
-    return {{{}, plainFailure(evidence, pod, container, status)},
-            {},
-            started + lived + sim::seconds(5)};
+    return {plainFailure(evidence, pod, container, status), {}, started + lived + sim::seconds(5)};
 }
 
 // Whether the container is stuck, has failed, or has ended although it should keep running.
@@ -248,6 +284,7 @@ bool isContainerDown(const api::Pod& pod, const api::Container& container,
 void labelContainerTrouble(Trouble& trouble, const api::Pod& pod,
                            const api::ContainerStatus& status) {
     const api::printing::PodRow row = api::printing::rowOf(pod);
+    trouble.container = status.name.str();
     trouble.word = row.reason;
     if (row.reason == "Running" && row.ready < row.containers)
         trouble.word += " " + std::to_string(row.ready) + "/" + std::to_string(row.containers);
@@ -271,7 +308,7 @@ TimedTrouble troubleOfContainers(const PodEvidence& evidence, const api::Pod& po
             const bool down = isContainerDown(pod, *c, status, init);
             TimedTrouble found;
             if (down)
-                found.trouble.plain = plainFailure(evidence, pod, *c, status);
+                found.trouble = plainFailure(evidence, pod, *c, status);
             else if (status.state.type == StateType::Running && mild.trouble.empty())
                 found = troubleOfRunning(evidence, pod, *c, status);
             if (found.trouble.plain.empty()) continue;
@@ -324,32 +361,36 @@ std::string_view fatalProbeOf(const PodEvidence& evidence, const api::Pod& pod,
     return {};
 }
 
-base::Sentence plainFailure(const PodEvidence& evidence, const api::Pod& pod,
-                            const api::Container& container, const api::ContainerStatus& status) {
+Trouble plainFailure(const PodEvidence& evidence, const api::Pod& pod,
+                     const api::Container& container, const api::ContainerStatus& status) {
     const api::ContainerState& state = status.state;
     const bool ended = state.type == StateType::Terminated;
     if (state.type != StateType::Waiting || state.reason == "CrashLoopBackOff" ||
         (state.reason == "RunContainerError" && status.lastState.finishedAt)) {
         if (const std::string_view probe = fatalProbeOf(evidence, pod, status); !probe.empty())
-            return {probe == "Startup" ? startupFails
-                                       : MAQUETA_TEXT("Trouble", "its liveness probe fails")};
+            return probe == "Startup"
+                       ? startupFails()
+                       : troubleFor(Cause::LivenessProbe,
+                                    MAQUETA_TEXT("Trouble", "its liveness probe fails"));
         return plainEnd(container, ended ? state : status.lastState,
                         !ended || status.restartCount > 0);
     }
-    if (state.reason == "CreateContainerConfigError") return plainLack(state.message);
+    if (state.reason == "CreateContainerConfigError")
+        return plainLack(evidence.root, pod, state.message);
     if (state.reason == "InvalidImageName")
-        return {MAQUETA_TEXT("Trouble", "its image's name is not valid")};
+        return troubleFor(Cause::Image, MAQUETA_TEXT("Trouble", "its image's name is not valid"));
     if (state.reason == "ErrImageNeverPull")
-        return {MAQUETA_TEXT("Trouble", "its image is not on its node")};
+        return troubleFor(Cause::ImagePolicy,
+                          MAQUETA_TEXT("Trouble", "its image is not on its node"));
     if (base::contains(state.message, "no command specified"))
-        return {MAQUETA_TEXT("Trouble", "it has no command")};
+        return troubleFor(Cause::Command, MAQUETA_TEXT("Trouble", "it has no command"));
     if (state.reason == "PostStartHookError")
-        return {MAQUETA_TEXT("Trouble", "its postStart hook fails")};
-    if (state.reason != "ErrImagePull" && state.reason != "ImagePullBackOff") return {cannotStart};
+        return troubleFor(Cause::Other, MAQUETA_TEXT("Trouble", "its postStart hook fails"));
+    if (state.reason != "ErrImagePull" && state.reason != "ImagePullBackOff") return cannotStart();
     if (node::saysItIsMissing(container.image) || images::whyNotPublished(container.image).empty())
-        return {MAQUETA_TEXT("Trouble", "its image cannot be downloaded")};
-    return {MAQUETA_TEXT("Trouble", "its image does not seem to exist"),
-            {{"unpublished", container.image.str()}}};
+        return troubleFor(Cause::Image, MAQUETA_TEXT("Trouble", "its image cannot be downloaded"));
+    return troubleFor(Cause::Image, MAQUETA_TEXT("Trouble", "its image does not seem to exist"),
+                      {{"unpublished", container.image.str()}});
 }
 
 std::string unpublishedImageOf(const Trouble& trouble) {

@@ -37,18 +37,6 @@ Trouble troubleOfResize(const api::Pod& pod);
 TimedTrouble ownTroubleOf(const PodEvidence& evidence, const api::Pod& pod, const PodPicture& known,
                           const base::Sentence& missing, bool anyNodeIsCordoned = true);
 
-struct SchedulerRefusal {
-    // The causes that code tells apart.
-    enum class Cause : std::uint8_t { Other, NoVolume, NoLabels, OtherNode };
-
-    base::Sentence plain;
-    Cause cause = Cause::Other;
-};
-
-// Shortens the scheduler's message to a few words. Ignores the control-plane nodes, which ordinary
-// pods never use.
-SchedulerRefusal plainRefusal(std::string_view message, const PodPicture& pod);
-
 // Returns whether a container waits for a reason other than ContainerCreating or PodInitializing.
 bool waitsInVain(const api::ContainerStatus& status);
 
@@ -66,8 +54,8 @@ std::string_view fatalProbeOf(const PodEvidence& evidence, const api::Pod& pod,
 // Otherwise returns an empty string.
 std::string unpublishedImageOf(const Trouble& trouble);
 
-// In plain words, why a stuck or ended container does not run.
-base::Sentence plainFailure(const PodEvidence& evidence, const api::Pod& pod,
-                            const api::Container& container, const api::ContainerStatus& status);
+// Returns why a stuck or ended container does not run, without Kubernetes' word.
+Trouble plainFailure(const PodEvidence& evidence, const api::Pod& pod,
+                     const api::Container& container, const api::ContainerStatus& status);
 
 } // namespace maqueta::cluster

@@ -5,6 +5,8 @@
 namespace maqueta::cluster {
 namespace {
 
+using Cause = Trouble::Cause;
+
 constexpr const char* unmeasured = MAQUETA_TEXT("Reasons", "the autoscaler has no measurements");
 
 // Returns what stands behind a mark, up to the next of some signs. It is empty without the mark.
@@ -21,34 +23,45 @@ std::string firstViolation(const std::string& message) {
         base::trimmed(wordBehind(message.substr(message.find("PodSecurity ")), "\": ", "(")));
 }
 
-base::Sentence refusalInPlainWords(const std::string& message) {
+Trouble troubleOfRefusal(const std::string& message) {
     const auto has = [&](const char* words) { return base::contains(message, words); };
+    const auto refusal = [](Cause cause, const char* plain, base::SentenceFields fields = {}) {
+        return Trouble{"FailedCreate", {plain, std::move(fields)}, {cause}};
+    };
+
     if (has("exceeded quota: "))
-        return {MAQUETA_TEXT("Reasons", "exceeded quota: the namespace allows only {limit}"),
-                {{"limit", wordBehind(message, "limited: ", ", ")}}};
+        return refusal(Cause::Quota,
+                       MAQUETA_TEXT("Reasons", "exceeded quota: the namespace allows only {limit}"),
+                       {{"limit", wordBehind(message, "limited: ", ", ")}});
     if (has("violates PodSecurity "))
-        return {
+        return refusal(
+            Cause::PodSecurity,
             MAQUETA_TEXT("Reasons", "its namespace allows only {level} pods (Pod Security): {why}"),
             {{"level", wordBehind(message, "PodSecurity \"", ":")},
-             {"why", firstViolation(message)}}};
+             {"why", firstViolation(message)}});
     if (has("pod rejected: RuntimeClass ") && has("not found"))
-        return {MAQUETA_TEXT("Reasons", "its RuntimeClass does not exist")};
+        return refusal(Cause::RuntimeClass,
+                       MAQUETA_TEXT("Reasons", "its RuntimeClass does not exist"));
     if (has("failed quota: ") && has("must specify "))
-        return {MAQUETA_TEXT("Reasons", "the quota wants each pod to state {resource}"),
-                {{"resource", wordBehind(message, "must specify ", " ")}}};
+        return refusal(Cause::QuotaNeeds,
+                       MAQUETA_TEXT("Reasons", "the quota wants each pod to state {resource}"),
+                       {{"resource", wordBehind(message, "must specify ", " ")}});
     if (has("error looking up service account "))
-        return {MAQUETA_TEXT("Reasons", "its ServiceAccount does not exist")};
+        return refusal(Cause::Account,
+                       MAQUETA_TEXT("Reasons", "its ServiceAccount does not exist"));
     if (has("no PriorityClass "))
-        return {MAQUETA_TEXT("Reasons", "its PriorityClass does not exist")};
+        return refusal(Cause::PriorityClass,
+                       MAQUETA_TEXT("Reasons", "its PriorityClass does not exist"));
     if (has(" per Container") || has(" per Pod"))
-        return {MAQUETA_TEXT("Reasons", "a LimitRange forbids pods of this size")};
-    return {MAQUETA_TEXT("Reasons", "the API server refuses its pods")};
+        return refusal(Cause::LimitRange,
+                       MAQUETA_TEXT("Reasons", "a LimitRange forbids pods of this size"));
+    return refusal(Cause::Other, MAQUETA_TEXT("Reasons", "the API server refuses its pods"));
 }
 
 Trouble troubleIn(const Complaint& complaint, const Trouble& ofPod) {
     const std::string& word = complaint.reason;
     if (word.empty()) return ofPod;
-    if (word == "FailedCreate") return {word, refusalInPlainWords(complaint.message)};
+    if (word == "FailedCreate") return troubleOfRefusal(complaint.message);
     if (word == "BackoffLimitExceeded")
         return {word, {MAQUETA_TEXT("Reasons", "its pods failed too often, so it gave up")}};
     if (word == "DeadlineExceeded")
@@ -56,10 +69,10 @@ Trouble troubleIn(const Complaint& complaint, const Trouble& ofPod) {
     if (word == "PodFailurePolicy")
         return {word, {MAQUETA_TEXT("Reasons", "a pod failed in a way that ends the Job")}};
     if (word != "ProgressDeadlineExceeded") return {word, base::verbatim(complaint.message)};
-    if (ofPod.plain.empty())
-        return {word, {MAQUETA_TEXT("Reasons", "no new pod became Ready before its deadline")}};
-    return {word,
-            {MAQUETA_TEXT("Reasons", "the rollout is stuck: {why}"), {}, {{"why", ofPod.plain}}}};
+
+    // That a rollout has passed its deadline says less than what stops its pods.
+    if (!ofPod.empty() && !isOfResize(ofPod)) return ofPod;
+    return {word, {MAQUETA_TEXT("Reasons", "no new pod became Ready before its deadline")}};
 }
 
 // A StatefulSet makes no pod while the record of its name is left, so that pod is its problem.
@@ -97,7 +110,8 @@ Trouble troubleOfAutoscaler(const AutoscalerPicture* scaler) {
     if (const std::string lacks = wordBehind(message, "missing request for ", " "); !lacks.empty())
         return {word,
                 {MAQUETA_TEXT("Reasons", "the autoscaler needs pods that request {resource}"),
-                 {{"resource", lacks}}}};
+                 {{"resource", lacks}}},
+                {Cause::AutoscalerNeeds}};
     return {word, {unmeasured}};
 }
 
@@ -108,28 +122,39 @@ bool isOfResize(const Trouble& trouble) {
 bool isFailure(const Trouble& trouble) {
     return !trouble.empty() && trouble.word != "DeploymentPaused" &&
            trouble.word != "TooManyReplicas" && !isOfResize(trouble) &&
-           trouble.plain.text() != unmeasured;
+           !trouble.has(Cause::DataHasCome) && trouble.plain.text() != unmeasured;
 }
 
 base::Sentence headlineOf(const Trouble& trouble) {
     if (trouble.word == "TooManyReplicas") return {MAQUETA_TEXT("Reasons", "at maximum")};
     if (trouble.plain.text() == unmeasured) return {MAQUETA_TEXT("Reasons", "no metrics")};
+    if (trouble.has(Cause::TargetPort)) return {MAQUETA_TEXT("Reasons", "wrong targetPort")};
+    if (trouble.has(Cause::SharedLabel)) return {MAQUETA_TEXT("Reasons", "selects too much")};
+    if (trouble.has(Cause::Loopback)) return {MAQUETA_TEXT("Reasons", "only on 127.0.0.1")};
     return base::verbatim(trouble.word);
 }
 
-Trouble troubleAmong(const Picture& picture, PodIndices pods, bool withEnded) {
+const PodPicture* troubledPodAmong(const Picture& picture, PodIndices pods, bool withEnded) {
     constexpr std::size_t fewPods = 64; // Reading so few is faster than getting the table.
     const auto table = pods.size() > fewPods ? podTableOf(picture) : nullptr;
-    Trouble resize; // Any other problem matters more.
+
+    const PodPicture *old = nullptr, *resized = nullptr;
     for (const std::uint32_t index : pods) {
         if (table && table->rows()[index].well) continue;
         const PodPicture& pod = picture.pods[index];
         if (pod.look == PodLook::Terminating || (!withEnded && pod.phase == "Failed")) continue;
-        Trouble trouble = picture.troubleOf(pod);
-        if (!trouble.empty() && !isOfResize(trouble)) return trouble;
-        if (resize.empty()) resize = std::move(trouble);
+
+        const Trouble trouble = picture.troubleOf(pod);
+        if (trouble.empty()) continue;
+        if (!isOfResize(trouble) && !picture.isOld(pod)) return &pod;
+        if (const PodPicture*& first = isOfResize(trouble) ? resized : old; !first) first = &pod;
     }
-    return resize;
+    return old ? old : resized;
+}
+
+Trouble troubleAmong(const Picture& picture, PodIndices pods, bool withEnded) {
+    const PodPicture* pod = troubledPodAmong(picture, pods, withEnded);
+    return pod ? picture.troubleOf(*pod) : Trouble{};
 }
 
 Trouble troubleOfWorkload(const Picture& picture, const WorkloadPicture& of, PodIndices pods) {

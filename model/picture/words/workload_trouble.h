@@ -14,8 +14,10 @@ using PodIndices = std::span<const std::uint32_t>; // Into Picture::pods.
 Trouble troubleOfWorkload(const Picture& picture, std::string_view kind, std::string_view ns,
                           std::string_view name);
 Trouble troubleOfWorkload(const Picture& picture, const WorkloadPicture& of, PodIndices pods);
-// Returns the first problem among the pods; a waiting resize comes last. Skips terminating pods.
-// Also skips failed pods unless `withEnded` is set, because a controller has replaced them.
+// Returns the first pod that has a problem. One of an earlier template comes later, and a waiting
+// resize last. Skips terminating pods. Also skips failed pods unless `withEnded` is set, because a
+// controller has replaced them.
+const PodPicture* troubledPodAmong(const Picture& picture, PodIndices pods, bool withEnded);
 Trouble troubleAmong(const Picture& picture, PodIndices pods, bool withEnded = false);
 
 // Both take or return null for an autoscaler that does not exist.
@@ -24,7 +26,8 @@ const AutoscalerPicture* autoscalerNamed(const Picture& picture, std::string_vie
 Trouble troubleOfAutoscaler(const AutoscalerPicture* scaler);
 
 bool isOfResize(const Trouble& trouble);
-// False for a pause, a resize that waits, and an autoscaler at its limit or without measurements.
+// False for a pause, a resize or a retry that waits, and an autoscaler at its limit or without
+// measurements.
 bool isFailure(const Trouble& trouble);
 // Returns Kubernetes' word, or plain words where that would make a healthy workload seem broken.
 base::Sentence headlineOf(const Trouble& trouble);

@@ -16,14 +16,6 @@ using cluster::ProcessKind;
 
 using cluster::Heartbeats;
 
-// For how long it tolerates a node that is out of reach. Nothing: for ever.
-std::optional<std::int64_t> patienceOf(const cluster::PodPicture& pod) {
-    if (pod.tolerations)
-        for (const cluster::TolerationPicture& each : *pod.tolerations)
-            if (each.tolerates("node.kubernetes.io/unreachable:NoExecute")) return each.seconds;
-    return 0;
-}
-
 Obstacle vacancyOf(const Picture& now, ProcessKind kind, sim::Time changed) {
     const bool schedules = kind == ProcessKind::Scheduler;
     const cluster::LeaseHealth& lease =
@@ -178,13 +170,21 @@ Obstacle controlPlaneObstacle(const Story& story, const Picture& now) {
         return Verdict{Finding::RestoreStuck};
 
     for (const cluster::ProcessPicture& member : now.processes)
-        if (member.isApart && member.running && !now.restoring)
-            return Verdict{.finding = Finding::SeparateClusters,
+        if ((member.isApart || member.hasOtherCopy) && member.running && !now.restoring)
+            return Verdict{.finding = member.isApart ? Finding::SeparateClusters
+                                                     : Finding::DifferentCopies,
                            .machine = now.machines[member.machine].spec.name};
 
     if (Obstacle store = storeObstacle(now, changed)) return store;
     if (Obstacle vacant = vacancyOf(now, ProcessKind::ControllerManager, changed)) return vacant;
     return vacancyOf(now, ProcessKind::Scheduler, changed);
+}
+
+std::optional<std::int64_t> patienceOf(const cluster::PodPicture& pod) {
+    if (pod.tolerations)
+        for (const cluster::TolerationPicture& each : *pod.tolerations)
+            if (each.tolerates("node.kubernetes.io/unreachable:NoExecute")) return each.seconds;
+    return 0;
 }
 
 Obstacle evictionOf(const Picture& now, const cluster::PodPicture& pod) {
@@ -271,7 +271,7 @@ Verdict proofThatClusterWorks(const Story& story, const Picture& now) {
     if (Obstacle dns = dnsObstacle(now, changed)) return *dns;
     if (health.kubectlCutOff) return {Finding::KubectlCutOff};
     if (hasFaultAtKubectl(now)) return {Finding::FaultLeft};
-    if (failingVisits(now)) return {Finding::VisitsFail};
+    if (failingVisits(story, now)) return {Finding::VisitsFail};
 
     // Without a probe, a pod is Ready before its program listens.
     constexpr sim::Duration firstVisits = sim::seconds(5);

@@ -40,4 +40,7 @@ bool hasOwnTaint(const cluster::MachinePicture& node);
 // For a machine that pods cannot reach. It stays Ready, so its pods are not replaced.
 bool isOnlyCutOffFromPods(const cluster::MachinePicture& node);
 
+// Returns for how many seconds the pod tolerates an unreachable node. Empty means for ever.
+std::optional<std::int64_t> patienceOf(const cluster::PodPicture& pod);
+
 } // namespace maqueta::story

@@ -41,11 +41,9 @@ Obstacle uselessService(const api::ObjectId& id, const Picture& now) {
     const cluster::ServicePicture* service =
         id.kind == "Service" ? now.service(id.ns, id.name) : nullptr;
     if (!service || service->type == "ExternalName") return {};
-    if (service->ready == 0) return Verdict{.finding = Finding::ServiceEmpty, .object = id.name};
-    if (service->closedPort == 0) return {};
-    return Verdict{.finding = Finding::PortClosed,
+    if (service->ready > 0 && !now.diagnosisOf(id)) return {};
+    return Verdict{.finding = service->ready == 0 ? Finding::ServiceEmpty : Finding::ServiceFails,
                    .object = id.name,
-                   .count = service->closedPort,
                    .ns = id.ns};
 }
 
@@ -129,7 +127,7 @@ Verdict judgeRequest(const Story& story, const Picture& now) {
     if (!base::isAmong(change.object.kind, {"Service", "Ingress", "NetworkPolicy"}))
         return {Finding::Done};
     if (visitsMayStillFail(story, now)) return {Finding::AwaitsVisits};
-    return {failingVisits(now) ? Finding::VisitsFail : Finding::Done};
+    return {failingVisits(story, now) ? Finding::VisitsFail : Finding::Done};
 }
 
 Verdict judgeDrain(const Story& story, const Picture& now) {

@@ -69,13 +69,6 @@ bool onlyAwaitsEvictions(const Picture& now, const Pods& pods) {
 
 } // namespace
 
-cluster::Trouble troubleOf(const Picture& now, const Pods& pods) {
-    const cluster::Trouble trouble = troubleOfWorkload(now, *pods.workload, pods.all);
-    // That a rollout has passed its deadline says less than what stops its pods.
-    const cluster::Trouble own = troubleAmong(now, pods.all, true);
-    return trouble.word == "ProgressDeadlineExceeded" && cluster::isFailure(own) ? own : trouble;
-}
-
 bool isWantedOrdinal(const cluster::PodPicture& pod, const cluster::WorkloadPicture& workload) {
     const auto ordinal =
         base::wholeNumber<int>(std::string_view(pod.name).substr(pod.name.rfind('-') + 1));
@@ -96,7 +89,8 @@ Holdup holdupOf(const Picture& now, const Pods& pods) {
     // A pod that is leaving may hold the place that a new one waits for.
     const MachinePicture* node = pods.ending ? now.machineAt(pods.ending->machine) : nullptr;
     const bool makesRoom = node && node->ready && hasWaitingPod(now, pods);
-    if (!makesRoom && cluster::isFailure(troubleOf(now, pods))) return Holdup::Trouble;
+    if (!makesRoom && cluster::isFailure(troubleOfWorkload(now, *pods.workload, pods.all)))
+        return Holdup::Trouble;
     return pods.workload->paused ? Holdup::Paused : Holdup::None;
 }
 

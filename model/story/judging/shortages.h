@@ -11,12 +11,12 @@ enum class Holdup : std::uint8_t {
     Ordinal,    // A StatefulSet's pod cannot be made while its old one may still run.
     SilentNode, // A new pod waits for an old pod to end on an unreachable node.
     Paused,
-    Trouble // See troubleOf().
+    Trouble // See cluster::troubleOfWorkload().
 };
 
 // These three require that `pods.workload` is not null.
 Holdup holdupOf(const cluster::Picture& now, const Pods& pods);
-cluster::Trouble troubleOf(const cluster::Picture& now, const Pods& pods);
+
 Verdict judgeShortage(const cluster::Picture& now, const Pods& pods);
 
 // Both judge the first workload that lacks pods, if there is one.

@@ -9,6 +9,7 @@
 #include "story/judging/workload_goals.h"
 #include "story/words.h"
 #include "trace/beat_object.h"
+#include <algorithm>
 
 namespace maqueta::story {
 namespace {
@@ -33,17 +34,6 @@ Verdict judgeRefusal(const Story& story, const Picture& now) {
     return {story.steps.empty() ? Finding::Refused : Finding::PartlyRefused};
 }
 
-// A load reaches an autoscaler within two periods: that of the metrics, and its own.
-bool awaitsMeasurement(const Story& story, const Picture& now) {
-    constexpr sim::Duration twoPeriods = sim::seconds(31);
-    if (now.autoscalers.empty() || story.steps.empty()) return false;
-
-    const Step& last = *story.steps.back();
-    const bool changesLoad =
-        last.milestone == Milestone::Action || last.milestone == Milestone::Autoscaled;
-    return changesLoad && now.now - last.beat->at < twoPeriods;
-}
-
 // False only if the story's visitors are known to pass the autoscaler's pods by.
 bool mayLoad(const Story& story, const Picture& now, const cluster::AutoscalerPicture& scaler) {
     const cluster::VisitorsPicture* group = visitorsOf(story, now);
@@ -54,6 +44,18 @@ bool mayLoad(const Story& story, const Picture& now, const cluster::AutoscalerPi
         return std::ranges::any_of(second->names,
                                    [&](const std::string& name) { return name.starts_with(pods); });
     });
+}
+
+Obstacle waitForMeasurement(const Story& story, const Picture& now) {
+    for (const cluster::AutoscalerPicture& scaler : now.autoscalers) {
+        const bool measures = scaler.measuredFrom && !scaler.complaint.reason.starts_with("Failed");
+        if (!measures || !mayLoad(story, now, scaler)) continue;
+
+        if (scaler.awaitsNewPods && scaler.scaled >= story.action->at)
+            return Verdict{Finding::AwaitsNewLoad};
+        if (*scaler.measuredFrom < story.action->at) return Verdict{Finding::AwaitsMeasurement};
+    }
+    return {};
 }
 
 // Only a wait that the action has begun counts. It runs from the last measurement before that.
@@ -76,7 +78,7 @@ Verdict judgeLoad(const Story& story, const Picture& now) {
     if (verdict.finding != Finding::Done) return verdict;
     if (Obstacle shortage = shortageAmong(now, story.tally.touched)) return *shortage;
     if (Obstacle wait = waitToScaleDown(story, now)) return *wait;
-    if (awaitsMeasurement(story, now)) return {Finding::AwaitsMeasurement};
+    if (Obstacle wait = waitForMeasurement(story, now)) return *wait;
 
     const auto* scaler =
         now.autoscalerOf(story.workload.kind, story.workload.ns, story.workload.name);
@@ -85,11 +87,36 @@ Verdict judgeLoad(const Story& story, const Picture& now) {
     return wantsMore ? Verdict{.finding = Finding::AtMaximum, .count = scaler->most} : verdict;
 }
 
+// Returns a Service that has Ready pods and fails all the same. With a story, the action must have
+// written it, or one of its workloads.
+Obstacle failingService(const Picture& now, const Story* story) {
+    for (const cluster::Diagnosis& diagnosis : now.diagnoses) {
+        const api::ObjectId& id = diagnosis.object;
+        if (id.kind != "Service" || diagnosis.cause.has(cluster::Trouble::Cause::Selector))
+            continue;
+
+        const auto isTouched = [&](const Written& written) {
+            const bool changesPods = story->goal == Goal::Update ||
+                                     !diagnosis.cause.has(cluster::Trouble::Cause::TargetPort);
+            return written.id == id ||
+                   (changesPods &&
+                    now.service(id.ns, id.name)->leadsTo(written.id.ns, written.id.name));
+        };
+        if (!story || std::ranges::any_of(story->written, isTouched))
+            return Verdict{.finding = Finding::ServiceFails, .object = id.name, .ns = id.ns};
+    }
+    return {};
+}
+
 Verdict judgeGoal(const Story& story, const Picture& now) {
     switch (story.goal) {
     case Goal::Request: return judgeRequest(story, now);
     case Goal::Deploy:
-    case Goal::Update:
+    case Goal::Update: {
+        const Verdict verdict = judgeWorkloads(story, now);
+        return verdict.finding == Finding::Done ? failingService(now, &story).value_or(verdict)
+                                                : verdict;
+    }
     case Goal::Shrink:
     case Goal::Replace:
     case Goal::Program: return judgeWorkloads(story, now);
@@ -115,6 +142,11 @@ Outcome Verdict::outcome() const {
     if (finding == Finding::Done) return Outcome::Met;
     if (finding < Finding::Refused) return Outcome::Partly;
     return finding < Finding::Superseded ? Outcome::Failed : Outcome::Ended;
+}
+
+api::ObjectId Verdict::subject() const {
+    const bool isOfService = finding == Finding::ServiceEmpty || finding == Finding::ServiceFails;
+    return isOfService ? api::ObjectId{"Service", ns, object} : workload;
 }
 
 Verdict verdictOf(const Story& story, const Picture& now) {
@@ -143,6 +175,7 @@ Verdict verdictOf(const Picture& now) {
     if (!now.faults.empty()) return {Finding::FaultLeft};
     if (Obstacle node = startingNode(now)) return *node;
     if (Obstacle dns = dnsObstacle(now, {}); dns && dns->isBlocked()) return *dns;
+    if (Obstacle service = failingService(now, nullptr)) return *service;
     return {failingVisits(now) ? Finding::VisitsFail : Finding::Done};
 }
 

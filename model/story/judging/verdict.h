@@ -20,6 +20,7 @@ enum class Finding : std::uint8_t {
     AwaitsHeartbeat,
     AwaitsVisits,
     AwaitsMeasurement,
+    AwaitsNewLoad,
     AwaitsScaleDown,
     NodeSilent,
     NodeStarts,
@@ -66,7 +67,7 @@ enum class Finding : std::uint8_t {
     PodTerminating,
     FinalizerHolds,
     ServiceEmpty,
-    PortClosed,
+    ServiceFails,
     AutoscalerFails,
     ResizeDeferred,
     ResizeUnconfirmed,
@@ -75,6 +76,7 @@ enum class Finding : std::uint8_t {
     // Blocked.
     Refused,
     SeparateClusters,
+    DifferentCopies,
     RecordsLost,
     RestoreStuck,
     Split,
@@ -121,6 +123,7 @@ struct Verdict {
     std::string ns = {}; // Of a Service or an autoscaler.
 
     Outcome outcome() const;
+    api::ObjectId subject() const; // The workload or the Service, if it is about one.
     bool isBlocked() const { return outcome() == Outcome::Partly || outcome() == Outcome::Failed; }
 };
 // What keeps a goal from being met, if anything.

@@ -15,74 +15,113 @@ using cluster::FlowEnd;
 // Rules take a while to spread, and queues to fill.
 constexpr sim::Duration settling = sim::seconds(10);
 
-// Whether all visits were answered in the first second on record between these times. The record
-// gets thinner with age, and may have none.
-std::optional<bool> wasCalmBetween(const Picture& now, sim::Time from, sim::Time until) {
-    std::optional<bool> calm;
-    for (const cluster::VisitorsPicture& group : now.visitors) {
-        const auto first = std::ranges::find_if(group.flows.seconds, [&](const auto& second) {
-            return second->ended > from && second->ended < until;
-        });
-        if (first == group.flows.seconds.end()) continue;
-        calm = calm.value_or(true) && std::ranges::all_of((*first)->flows, [](const auto& flow) {
-                   return flow.step.end == FlowEnd::Served;
-               });
-    }
-    return calm;
+using cluster::LossCause;
+
+// An action on a machine answers for what is lost there. Only on a worker can it cost pods, too.
+bool isDueTo(const Story& story, LossCause cause, std::string_view machine, const Picture& now) {
+    if (Goals(Goal::Load, Goal::Restore).has(story.goal)) return true;
+    if (cause == LossCause::Cut) return story.cause().kind == cluster::BeatKind::NetworkCut;
+    if (!machine.empty()) return base::isAmong(machine, story.machines);
+
+    return story.machines.empty() ||
+           std::ranges::any_of(story.machines, [&](const std::string& name) {
+               const cluster::MachinePicture* hit = now.machine(name);
+               return !hit || hit->spec.servesPods() ||
+                      hit->spec.role == cluster::Role::LoadBalancer;
+           });
 }
 
-void addOutage(LostVisits& lost, const Story& story, const Picture& now) {
+// Returns when the last visit of the outage began. A few may fail much later, when the replacements
+// start, and that does not lengthen it.
+sim::Time endOfOutage(std::vector<const cluster::FlowLoss*> losses, const Story& story) {
     const Step* dropped = stepAt(story, Milestone::Dropped);
-    if (!dropped && !stepAt(story, Milestone::StillListed)) return;
+    std::ranges::stable_sort(losses, {}, &cluster::FlowLoss::first);
 
-    sim::Time last = story.action->at;
-    for (const cluster::VisitorsPicture& group : now.visitors)
-        last = std::max(last, group.lastLostVisit);
+    sim::Time end = story.action->at;
+    for (const cluster::FlowLoss* loss : losses)
+        if (!dropped ||
+            loss->first <= std::max(end, dropped->beat->at) + cluster::FlowLoss::longestPause)
+            end = std::max(end, loss->last);
+    return end;
+}
 
-    // A few visits may fail much later, when the replacements start. That does not lengthen the
-    // outage.
-    constexpr sim::Duration longestVisit = sim::seconds(8);
-    if (dropped && last > dropped->beat->at + longestVisit) {
-        const std::optional<bool> calm =
-            wasCalmBetween(now, dropped->beat->at + longestVisit, last);
-        if (!calm) return;
-        if (*calm) last = dropped->beat->at;
+// Returns the share of the visits that failed from the first loss on, until `end`.
+std::int64_t percentLost(const std::vector<const cluster::FlowLoss*>& losses, sim::Time end,
+                         const Picture& now) {
+    std::int64_t lost = 0, answered = 0;
+    for (const cluster::VisitorsPicture& group : now.visitors) {
+        std::optional<std::int64_t> before;
+        std::int64_t after = 0;
+        for (const cluster::FlowLoss& loss : group.flows.losses) {
+            if (loss.last > end || !base::isAmong(&loss, losses)) continue;
+            lost += loss.visits;
+            before = before.value_or(loss.answeredBefore);
+            after = std::max(after, loss.answeredAfter);
+        }
+        answered += after - before.value_or(0);
     }
+    return lost == 0 ? 0 : std::max<std::int64_t>(1, 100 * lost / (lost + answered));
+}
 
-    lost.endedByDrop = dropped && last <= dropped->beat->at + sim::seconds(2);
-    if (lost.endedByDrop || !story.meanwhile.actedAgain) lost.outage = last - story.action->at;
+std::optional<cluster::FlowStep<std::string_view>> worstStep(const Picture& now,
+                                                             const Story* story) {
+    std::optional<cluster::FlowStep<std::string_view>> worst;
+    std::int64_t most = 0;
+    for (const cluster::VisitorsPicture& group : now.visitors)
+        for (const auto& second : group.flows.seconds) {
+            if (now.now - second->ended >= group.lately.period) continue;
+
+            for (const cluster::FlowSecond::Flow& flow : second->flows) {
+                const auto step = second->stepOf(flow);
+                if (step.end == FlowEnd::Served || flow.visits < most) continue;
+                if (story && !isDueTo(*story, step.cause, step.machine, now)) continue;
+                most = flow.visits;
+                worst = step;
+            }
+        }
+    return worst;
 }
 
 } // namespace
 
 LostVisits lostVisitsOf(const Story& story, const Picture& now) {
-    if (now.visitors.empty() || story.action->kind != cluster::BeatKind::Acted) return {};
+    LostVisits lost;
+    if (story.action->kind != cluster::BeatKind::Acted) return lost;
 
-    LostVisits lost{.count = -story.action->get(field::lost).value_or(0)};
+    std::vector<const cluster::FlowLoss*> own;
     for (const cluster::VisitorsPicture& group : now.visitors)
-        lost.count += group.timedOut + group.refused;
-    if (lost.count <= 0) return {};
+        for (const cluster::FlowLoss& loss : group.flows.losses) {
+            if (loss.first < story.action->at) continue;
+            if (!isDueTo(story, loss.cause, loss.machine, now)) {
+                lost.hasOthers = true;
+                continue;
+            }
+            own.push_back(&loss);
+            lost.count += loss.visits;
+            lost.byCause[loss.cause] += loss.visits;
+            lost.isOfCalls = lost.isOfCalls || loss.isOfCall;
+        }
 
-    addOutage(lost, story, now);
+    const Step* dropped = stepAt(story, Milestone::Dropped);
+    if (own.empty() || (!dropped && !stepAt(story, Milestone::StillListed))) return lost;
+
+    const sim::Time end = endOfOutage(own, story);
+    lost.percent = percentLost(own, end, now);
+    lost.endedByDrop = dropped && end <= dropped->beat->at + sim::seconds(2);
+    if (lost.endedByDrop || !story.meanwhile.actedAgain) lost.outage = end - story.action->at;
     return lost;
 }
 
 std::optional<cluster::FlowStep<std::string_view>> failingVisits(const Picture& now) {
-    std::optional<cluster::FlowStep<std::string_view>> worst;
-    std::int64_t most = 0;
-    for (const cluster::VisitorsPicture& group : now.visitors)
-        for (const auto& second : group.flows.seconds)
-            for (const cluster::FlowSecond::Flow& flow : second->flows) {
-                const bool isRecent = now.now - second->ended < cluster::VisitSummary::period;
-                if (!isRecent || flow.step.end == FlowEnd::Served || flow.visits < most) continue;
-                most = flow.visits;
-                worst = second->stepOf(flow);
-            }
-    return worst;
+    return worstStep(now, nullptr);
+}
+
+bool failingVisits(const Story& story, const Picture& now) {
+    return worstStep(now, &story).has_value();
 }
 
 bool visitsMayStillFail(const Story& story, const Picture& now) {
-    return !now.visitors.empty() && now.now - story.action->at < settling && !failingVisits(now);
+    return !now.visitors.empty() && now.now - story.action->at < settling;
 }
 
 bool allVisitsAreAnswered(const Picture& now) {

@@ -32,9 +32,8 @@ Sentence shortageOf(const Picture& now, const Pods& pods) {
                 ? MAQUETA_TEXT(
                       "Story",
                       "The cluster counts {n} of {all} {name} pods, though {run} {run|runs|run}.")
-            : pods.unready
-                ? MAQUETA_TEXT("Story", "{n} of {all} {name} {all|pod|pods} {n|is|are} Ready.")
-                : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
+            : pods.unready ? MAQUETA_TEXT("Story", "{name} has {n} of {all} {all|pod|pods} Ready.")
+                           : MAQUETA_TEXT("Story", "{name} runs {n} of {all} {all|pod|pods}."),
             {{"name", distinctName(idOf(*pods.workload), now)},
              number("n", pods.serving),
              number("all", pods.workload->wanted),
@@ -164,10 +163,10 @@ bool visitorsAreShutOut(const Picture& now) {
 }
 
 // Why the workload lacks pods, and what helps.
-Sentence whyHeldUp(const Picture& now, const Pods& pods) {
-    if (!pods.workload) return obstacleIs(troubleAmong(now, pods.all, true));
-    const cluster::Trouble trouble = troubleOf(now, pods);
-    if (!pods.workload->lasts()) return obstacleIs(trouble);
+Sentence whyHeldUp(const Picture& now, const WorkloadId& id, const Pods& pods) {
+    if (!pods.workload) return obstacleIs(troubleAmong(now, pods.all, true)) + adviceFor(id, now);
+    const cluster::Trouble trouble = troubleOfWorkload(now, *pods.workload, pods.all);
+    if (!pods.workload->lasts()) return obstacleIs(trouble) + adviceFor(id, now);
 
     switch (holdupOf(now, pods)) {
     case Holdup::Ordinal: return whyNotReplaced(*pods.ending, *now.machineAt(pods.ending->machine));
@@ -176,9 +175,12 @@ Sentence whyHeldUp(const Picture& now, const Pods& pods) {
                                       "back, or delete its Node."),
                 {{"node", now.machineAt(pods.ending->machine)->spec.name}}};
     case Holdup::Paused: return {MAQUETA_TEXT("Story", "Its rollout is paused. Resume it.")};
-    case Holdup::Trouble: return obstacleOfPods(now, pods, trouble) + remedyFor(now, pods, trouble);
+    case Holdup::Trouble: return obstacleOfPods(now, pods, trouble) + adviceFor(id, now);
     case Holdup::None: break;
     }
+
+    if (trouble.has(cluster::Trouble::Cause::DataHasCome))
+        return {MAQUETA_TEXT("Story", "What it needs is there now. The kubelet will try again.")};
 
     const auto awaitsProbe = [&](std::uint32_t pod) {
         return now.pods[pod].look == cluster::PodLook::Running && now.pods[pod].running;
@@ -198,8 +200,8 @@ Sentence whyHeldUp(const Picture& now, const Pods& pods) {
 
 // {name}, {machine} or {node}, {process}, {n} and {span} are the verdict's members. {all} is the
 // number of pods that its workload wants, or else of etcd's members. {holdup}, {shortage}, {dns},
-// {remedy}, {scaler} and {fault} are whole sentences. {unfit} says why the verdict's node takes no
-// pods.
+// {remedy}, {scaler}, {service} and {fault} are whole sentences. {unfit} says why the verdict's
+// node takes no pods.
 struct FindingWords {
     Finding finding;
     const char* brief;
@@ -242,7 +244,11 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "Only a write that etcd confirms shows that a part works.")},
     {Finding::AwaitsVisits, MAQUETA_TEXT("Story", "Waiting for visits")},
     {Finding::AwaitsMeasurement, MAQUETA_TEXT("Story", "Not measured yet"),
-     MAQUETA_TEXT("Story", "Not over yet: the autoscaler has still to measure this load."),
+     MAQUETA_TEXT("Story",
+                  "Not over yet: the autoscaler's numbers are still from before your change."),
+     MAQUETA_TEXT("Story", "It looks at intervals, and changes nothing in between.")},
+    {Finding::AwaitsNewLoad, MAQUETA_TEXT("Story", "It measures again"),
+     MAQUETA_TEXT("Story", "Not over yet: the autoscaler has scaled, and will measure again."),
      MAQUETA_TEXT("Story", "It looks at intervals, and changes nothing in between.")},
     {Finding::AwaitsScaleDown, MAQUETA_TEXT("Story", "It waits to shrink"),
      MAQUETA_TEXT("Story", "Fewer {name} pods would do, but the autoscaler waits {span} first."),
@@ -272,7 +278,7 @@ constexpr FindingWords findingWords[] = {
     {Finding::Leaving, MAQUETA_TEXT("Story", "Leaving etcd"),
      MAQUETA_TEXT("Story", "Not over yet: the member of {machine} is leaving etcd.")},
     {Finding::Reconciling, MAQUETA_TEXT("Story", "{name}: {n} of {all} Ready"),
-     MAQUETA_TEXT("Story", "Not over yet: {n} of {all} {name} {all|pod|pods} {n|is|are} Ready."),
+     MAQUETA_TEXT("Story", "Not over yet: {name} has {n} of {all} {all|pod|pods} Ready."),
      "{holdup}"},
     {Finding::Updating, MAQUETA_TEXT("Story", "{n} old {n|pod|pods} left"),
      MAQUETA_TEXT("Story", "Not over yet: {name} still runs {n} old {n|pod|pods}."),
@@ -369,10 +375,9 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "The pod is still terminating.")},
     {Finding::FinalizerHolds, stillTerminating},
     {Finding::ServiceEmpty, MAQUETA_TEXT("Story", "It leads to no pod"),
-     MAQUETA_TEXT("Story", "The Service {name} leads to no Ready pod.")},
-    {Finding::PortClosed, MAQUETA_TEXT("Story", "Wrong targetPort"),
-     MAQUETA_TEXT("Story", "The Service {name} leads to port {n}, where nothing listens."),
-     MAQUETA_TEXT("Story", "Its pods listen on {ports}. Correct its targetPort.")},
+     MAQUETA_TEXT("Story", "The Service {name} leads to no Ready pod."), "{service}"},
+    {Finding::ServiceFails, MAQUETA_TEXT("Story", "Calls are refused"),
+     MAQUETA_TEXT("Story", "Calls to the Service {name} fail: {cause}."), "{service}"},
     {Finding::AutoscalerFails, MAQUETA_TEXT("Story", "It cannot scale"),
      MAQUETA_TEXT("Story", "The autoscaler {name} is stored, but cannot scale."), "{scaler}"},
     {Finding::ResizeDeferred, oldSize, keepsOldSize, recordAndStatus},
@@ -388,6 +393,12 @@ constexpr FindingWords findingWords[] = {
      MAQUETA_TEXT("Story", "etcd is split: {machine} has other data, in a separate cluster."),
      MAQUETA_TEXT("Story",
                   "Restore every member from the same snapshot, with the same --initial-cluster.")},
+    {Finding::DifferentCopies, MAQUETA_TEXT("Story", "The copies differ"),
+     MAQUETA_TEXT("Story",
+                  "The members of etcd differ: {machine} was restored from another snapshot."),
+     MAQUETA_TEXT(
+         "Story",
+         "They form one cluster, and cannot notice. Restore every member from the same snapshot.")},
     {Finding::RecordsLost, MAQUETA_TEXT("Story", "Every record is lost"),
      MAQUETA_TEXT("Story", "etcd on {machine} has started without data: every record is lost.")},
     {Finding::RestoreStuck, nothingChanges,
@@ -474,9 +485,13 @@ Sentence partOf(std::string_view name, const Verdict& verdict, const Picture& no
     if (name == "scaler")
         return obstacleIs(troubleOfAutoscaler(autoscalerNamed(now, verdict.ns, verdict.object)));
     if (name == "visits") return shareOfFailures(now);
-    if (name == "ports") return base::verbatim(now.service(verdict.ns, verdict.object)->openPorts);
+    if (name == "cause") return now.diagnosisOf(verdict.subject())->cause.plain;
+    if (name == "service") {
+        const cluster::Diagnosis* found = now.diagnosisOf(verdict.subject());
+        return found ? found->evidence + found->advice : Sentence{};
+    }
     if (name == "dns") return lossOfDns(now);
-    if (name == "holdup") return whyHeldUp(now, pods);
+    if (name == "holdup") return whyHeldUp(now, verdict.workload, pods);
     return name == "shortage" ? shortageOf(now, pods) : firstFault(now);
 }
 
@@ -494,7 +509,7 @@ Sentence filledWith(const char* pattern, const Verdict& verdict, const Picture& 
          number("all", pods.workload ? std::size_t(pods.workload->wanted) : now.etcdMembers)}};
 
     for (const std::string name : {"span", "process", "holdup", "shortage", "dns", "unfit",
-                                   "remedy", "scaler", "visits", "ports", "fault"})
+                                   "remedy", "scaler", "visits", "cause", "service", "fault"})
         if (base::contains(pattern, '{' + name + '}'))
             out.parts.push_back({name, partOf(name, verdict, now, pods)});
     return out;
@@ -560,6 +575,7 @@ Conclusion wordsOf(const Verdict& verdict, const Picture& now) {
         return filledWith(pattern, verdict, now, pods);
     };
     Conclusion out{verdict.outcome(), filled(words.says), filled(words.why), filled(words.brief)};
+    if (verdict.isBlocked()) out.diagnosed = verdict.subject();
 
     if (Sentence particular = particularWhy(verdict, now); !particular.empty())
         out.why = std::move(particular);

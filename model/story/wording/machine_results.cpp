@@ -338,7 +338,7 @@ Result afterFault(const Story& story, const Picture& now) {
     const char* recovery = hasNoStandby ? MAQUETA_TEXT("Story", "Back after {span}")
                                         : MAQUETA_TEXT("Story", "Taken over in {span}");
     out.brief = takenOver ? since(story, recovery, takenOver)
-                          : Sentence{MAQUETA_TEXT("Story", "The cluster goes on")};
+                          : Sentence{MAQUETA_TEXT("Story", "The cluster went on")};
     return out;
 }
 

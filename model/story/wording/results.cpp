@@ -60,7 +60,7 @@ Result afterVisitors(const Story& story, const Picture& now) {
         return {{MAQUETA_TEXT("Story", "All visitors of {name} get an answer."), fields},
                 Sentence{MAQUETA_TEXT("Story", "{n} come each second."), fields} +
                     visitsSince(story, now),
-                {MAQUETA_TEXT("Story", "All are answered")}};
+                {MAQUETA_TEXT("Story", "All were answered")}};
 
     using enum cluster::VisitSummary::Failing;
     const auto failing = group->lately.failing();
@@ -99,7 +99,7 @@ Result afterAutoscaling(const Story& story, const Picture& now) {
              "{name} went from {from} to {n} {n|pod|pods}, and their load from {before} to {use}."),
          fields},
         story.goal == Goal::Load ? why + visitsSince(story, now) : why,
-        {MAQUETA_TEXT("Story", "{n} {n|pod has|pods share} the load"), fields}};
+        {MAQUETA_TEXT("Story", "Scaled to {n} {n|pod|pods}"), fields}};
 }
 
 Result afterChangeOfPods(const Story& story, const Picture& now) {

@@ -9,36 +9,9 @@ namespace {
 
 using base::Sentence;
 using cluster::Picture;
-namespace field = cluster::field;
 
 using cluster::FlowEnd;
-
-// Empty unless the Service has Ready pods, and its targetPort misses them.
-Sentence faultOfPort(const cluster::FlowStep<std::string_view>& step, const Picture& now) {
-    const auto [ns, name] = base::cut(step.service, '/');
-    const cluster::ServicePicture* service = now.service(ns, name);
-    if (!service || service->closedPort == 0) return {};
-
-    return {MAQUETA_TEXT("Story", "the Service {service} has a wrong targetPort"),
-            {{"service", service->name}}};
-}
-
-// Null unless the caller or the called pod runs on a machine whose link loses packets.
-const cluster::MachinePicture* lossyMachineOn(const cluster::FlowStep<std::string_view>& step,
-                                              const Picture& now) {
-    if (step.end != FlowEnd::Lost && step.end != FlowEnd::AnswerLost) return nullptr;
-
-    for (const std::string_view end : {step.from, step.to}) {
-        const auto [ns, name] = base::cut(end, '/');
-        const cluster::PodPicture* pod = now.pod(ns, name);
-        const auto hitsIt = [&](const cluster::FaultPicture& fault) {
-            return fault.kind == cluster::FaultKind::Loss &&
-                   base::isAmong(std::uint32_t(pod->machine), fault.machines);
-        };
-        if (pod && std::ranges::any_of(now.faults, hitsIt)) return now.machineAt(pod->machine);
-    }
-    return nullptr;
-}
+using cluster::LossCause;
 
 // CoreDNS works and the network is whole, so only a policy can stop a lookup.
 bool isKeptFromDns(std::string_view caller, const Picture& now) {
@@ -48,77 +21,115 @@ bool isKeptFromDns(std::string_view caller, const Picture& now) {
            now.health.lookups == cluster::Lookups::Work;
 }
 
+// Empty unless the way to the pod was broken, slow or lossy.
+Sentence causeOnTheWay(const cluster::FlowStep<std::string_view>& step) {
+    const char* pattern = "";
+    if (step.cause == LossCause::MachineDown)
+        pattern = MAQUETA_TEXT("Story", "{node} does not answer");
+    if (step.cause == LossCause::Cut) pattern = MAQUETA_TEXT("Story", "the way to {node} is cut");
+    if (step.cause == LossCause::SlowLink)
+        pattern = MAQUETA_TEXT("Story", "the link of {node} is too slow");
+    if (step.cause == LossCause::LossyLink)
+        pattern = MAQUETA_TEXT("Story", "the link of {node} loses packets");
+    return {pattern, {{"node", std::string(step.machine)}}};
+}
+
+// Empty unless a node still sends visits by rules that its kube-proxy would have changed.
+Sentence causeInOldRules(const Picture& now) {
+    for (const cluster::MachinePicture& node : now.machines)
+        if (node.getsVisitors && node.rules == cluster::MachinePicture::Rules::Frozen &&
+            node.proxy != cluster::MachinePicture::Proxy::Runs)
+            return {
+                MAQUETA_TEXT("Story", "kube-proxy does not run on {node}, so its rules are old"),
+                {{"node", node.spec.name}}};
+    return {};
+}
+
+// Empty unless pods that came or went have cost visits. It tells of the greatest such loss.
+Sentence lossToChangingPods(const LostVisits& lost) {
+    const auto [cause, count] =
+        *std::ranges::max_element(lost.byCause, {}, [](const auto& each) { return each.second; });
+    const char* pattern = "";
+    if (cause == LossCause::NoEndpoint)
+        pattern =
+            MAQUETA_TEXT("Story", "{n} {n|visit|visits} failed while the Service had no Ready "
+                                  "pod. Keep one running at all times.");
+    else if (cause == LossCause::StartingPod)
+        pattern = MAQUETA_TEXT("Story", "{n} {n|visit|visits} reached new pods that did not listen "
+                                        "yet. A readiness probe prevents that.");
+    else if (cause == LossCause::StoppingPod)
+        pattern = MAQUETA_TEXT("Story", "{n} {n|visit|visits} failed at pods that were already "
+                                        "stopping. A preStop sleep of 5 s prevents that.");
+    else
+        return {};
+
+    const Sentence all{count < lost.count ? MAQUETA_TEXT("Story", "In all, {n} failed.") : "",
+                       {number("n", lost.count)}};
+    return Sentence{pattern, {number("n", count)}} + all;
+}
+
+Sentence lossToOutage(const LostVisits& lost, const Story& story, const Picture& now) {
+    const auto workers = std::ranges::count_if(
+        now.machines, [](const auto& each) { return each.spec.servesPods(); });
+    const bool exceedsItsShare =
+        lost.isOfCalls && lost.percent * workers > 125 * std::ssize(story.machines);
+    return Sentence{lost.endedByDrop
+                        ? MAQUETA_TEXT("Story", "{share} % of the visits failed for {span}, until "
+                                                "the Service dropped the lost pods: {n} in all.")
+                        : MAQUETA_TEXT("Story",
+                                       "{share} % of the visits failed for {span}: {n} in all."),
+                    {number("n", lost.count), number("share", lost.percent)},
+                    {{"span", spanOf(*lost.outage)}}} +
+           Sentence{exceedsItsShare ? MAQUETA_TEXT("Story", "One lost call fails a whole visit.")
+                                    : ""};
+}
+
+} // namespace
+
+const cluster::Diagnosis* diagnosisBehind(const cluster::FlowStep<std::string_view>& step,
+                                          const Picture& now) {
+    const auto [ns, name] = base::cut(step.service, '/');
+    const bool isOfService =
+        step.machine.empty() && (step.end == FlowEnd::Lost || step.end == FlowEnd::NoEndpoints);
+    return isOfService ? now.diagnosisOf({"Service", std::string(ns), std::string(name)}) : nullptr;
+}
+
 Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture& now) {
     const auto [ns, name] = base::cut(step.to, '/');
     const cluster::PodPicture* pod = now.pod(ns, name);
     const base::SentenceFields fields{
         {"name", pod ? pod->workload : std::string(name.empty() ? step.to : name)},
+        {"policy", pod && pod->policies.size() == 1 ? pod->policies.front() : ""},
+        {"node", std::string(step.machine)},
         {"service", std::string(base::cut(step.service, '/').second)}};
 
-    const bool isOfPolicy = step.end == FlowEnd::NotLetIn || step.end == FlowEnd::NotLetOut;
-    const bool wentAstray =
-        !isOfPolicy && step.end != FlowEnd::NodeLost && (!pod || !pod->isFine());
-    for (const cluster::MachinePicture& node : now.machines)
-        if (wentAstray && node.getsVisitors &&
-            node.rules == cluster::MachinePicture::Rules::Frozen &&
-            node.proxy != cluster::MachinePicture::Proxy::Runs)
-            return {
-                MAQUETA_TEXT("Story", "kube-proxy does not run on {node}, so its rules are old"),
-                {{"node", node.spec.name}}};
     if (step.end == FlowEnd::NotLetIn && pod && pod->policies.size() == 1)
-        return {MAQUETA_TEXT("Story", "the NetworkPolicy {name} blocks them"),
-                {{"name", pod->policies.front()}}};
+        return {MAQUETA_TEXT("Story", "the NetworkPolicy {policy} blocks them"), fields};
+    if (step.end == FlowEnd::NotLetIn || step.end == FlowEnd::NotLetOut)
+        return {MAQUETA_TEXT("Story", "a NetworkPolicy blocks them")};
 
-    if (const cluster::MachinePicture* node = lossyMachineOn(step, now))
-        return {MAQUETA_TEXT("Story", "the link of {node} loses packets"),
-                {{"node", node->spec.name}}};
-    if (Sentence port = faultOfPort(step, now); !port.empty()) return port;
-    if (step.end == FlowEnd::NoDns && isKeptFromDns(step.from, now))
-        return {MAQUETA_TEXT("Story", "a NetworkPolicy blocks the way to DNS")};
+    const bool wentAstray = step.end != FlowEnd::NodeLost && (!pod || !pod->isFine());
+    if (Sentence old = wentAstray ? causeInOldRules(now) : Sentence{}; !old.empty()) return old;
+    if (const cluster::MachinePicture* node = pod ? now.machineAt(pod->machine) : nullptr;
+        step.cause == LossCause::MachineDown && node && node->spec.name == step.machine)
+        return {MAQUETA_TEXT("Story", "{name} on {node} does not answer"), fields};
+    if (step.end == FlowEnd::NoDns && step.cause < LossCause::SlowLink)
+        return {isKeptFromDns(step.from, now)
+                    ? MAQUETA_TEXT("Story", "a NetworkPolicy blocks the way to DNS")
+                    : MAQUETA_TEXT("Story", "DNS does not answer")};
+    if (Sentence way = causeOnTheWay(step); !way.empty()) return way;
 
-    switch (step.end) {
-    case FlowEnd::NotLetIn:
-    case FlowEnd::NotLetOut: return {MAQUETA_TEXT("Story", "a NetworkPolicy blocks them")};
-    case FlowEnd::NoEndpoints:
+    if (step.end == FlowEnd::NoEndpoints)
         return {MAQUETA_TEXT("Story", "the Service {service} has no pod for them"), fields};
-    case FlowEnd::NoName: return {MAQUETA_TEXT("Story", "{name} is not found"), fields};
-    case FlowEnd::NoDns: return {MAQUETA_TEXT("Story", "DNS does not answer")};
-    case FlowEnd::NodeLost:
-    case FlowEnd::Served:
-    case FlowEnd::Lost:
-    case FlowEnd::AnswerLost: break;
-    }
+    if (step.end == FlowEnd::NoName) return {MAQUETA_TEXT("Story", "{name} is not found"), fields};
+    if (const cluster::Diagnosis* found = diagnosisBehind(step, now))
+        return {MAQUETA_TEXT("Story", "at the Service {service}, {why}"),
+                fields,
+                {{"why", found->cause.plain}}};
     return {step.to.empty() ? MAQUETA_TEXT("Story", "no worker answers")
                             : MAQUETA_TEXT("Story", "they get no answer from {name}"),
             fields};
 }
-
-// Empty unless pods that came or went explain every visit that was lost since the action.
-Sentence lossToChangingPods(const Story& story, const Picture& now, std::int64_t lost) {
-    const auto hasHappened = [&](sim::Time cluster::LastLosses::*cause) {
-        return std::ranges::any_of(now.visitors, [&](const cluster::VisitorsPicture& group) {
-            return group.lastLosses.*cause > story.action->at;
-        });
-    };
-    using cluster::LastLosses;
-    const bool changesPods = story.goal != Goal::Fault && story.goal != Goal::Load;
-    if (!changesPods || hasHappened(&LastLosses::other)) return {};
-
-    const char* pattern = "";
-    if (hasHappened(&LastLosses::withoutEndpoint))
-        pattern =
-            MAQUETA_TEXT("Story", "{n} {n|visit|visits} failed while the Service had no Ready "
-                                  "pod. Keep one running at all times.");
-    else if (hasHappened(&LastLosses::toStartingPod))
-        pattern = MAQUETA_TEXT("Story", "{n} {n|visit|visits} reached new pods that did not listen "
-                                        "yet. A readiness probe prevents that.");
-    else if (hasHappened(&LastLosses::toStoppingPod))
-        pattern = MAQUETA_TEXT("Story", "{n} {n|visit|visits} failed at pods that were already "
-                                        "stopping. A preStop sleep of 5 s prevents that.");
-    return {pattern, {number("n", lost)}};
-}
-
-} // namespace
 
 Sentence shareOfFailures(const Picture& now) {
     switch (now.visits().lately.failing()) {
@@ -140,25 +151,25 @@ Sentence visitsNow(const Picture& now) {
 
 Sentence visitsSince(const Story& story, const Picture& now) {
     if (now.visitors.empty() || story.action->kind != cluster::BeatKind::Acted) return {};
-    if (failingVisits(now)) return visitsNow(now);
-    const LostVisits loss = lostVisitsOf(story, now);
-    const std::int64_t lost = loss.count;
-    // Before a repair they may have lost much.
-    if (lost <= 0 && (story.goal == Goal::Repair || story.goal == Goal::Restore))
-        return visitsNow(now);
-    if (lost <= 0 && story.goal == Goal::Deploy) return {}; // Nobody expects a loss then.
-    if (lost <= 0) return {MAQUETA_TEXT("Story", "Visitors lost nothing.")};
+    if (failingVisits(story, now)) return visitsNow(now);
 
-    if (loss.outage)
-        return {loss.endedByDrop
-                    ? MAQUETA_TEXT("Story", "Visits failed for {span}, until the Service "
-                                            "dropped the lost pods. In all, {n} failed.")
-                    : MAQUETA_TEXT("Story", "Visits failed for {span}: {n} in all."),
-                {number("n", lost)},
-                {{"span", spanOf(*loss.outage)}}};
-    if (Sentence cause = lossToChangingPods(story, now, lost); !cause.empty()) return cause;
-    return {MAQUETA_TEXT("Story", "Since your action, {n} {n|visit|visits} failed in all."),
-            {number("n", lost)}};
+    const LostVisits lost = lostVisitsOf(story, now);
+    // Before a repair they may have lost much, and some more before it has taken effect.
+    const bool repairs = story.goal == Goal::Repair || story.goal == Goal::Restore;
+    if (lost.count == 0 && repairs) return failingVisits(now) ? Sentence{} : visitsNow(now);
+    if (lost.count == 0) // Nobody expects a loss from a new pod.
+        return {lost.hasOthers || story.goal == Goal::Deploy
+                    ? ""
+                    : MAQUETA_TEXT("Story", "Visitors lost nothing.")};
+
+    if (lost.outage) return lossToOutage(lost, story, now);
+    const bool changesPods = story.goal != Goal::Fault && story.goal != Goal::Load;
+    if (Sentence cause = changesPods ? lossToChangingPods(lost) : Sentence{}; !cause.empty())
+        return cause;
+    return {lost.hasOthers
+                ? MAQUETA_TEXT("Story", "That has cost {n} {n|visit|visits}.")
+                : MAQUETA_TEXT("Story", "Since your action, {n} {n|visit|visits} failed in all."),
+            {number("n", lost.count)}};
 }
 
 } // namespace maqueta::story

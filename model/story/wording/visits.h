@@ -15,4 +15,11 @@ base::Sentence visitsNow(const cluster::Picture& now);
 // "Most visits fail", for a picture in which some do.
 base::Sentence shareOfFailures(const cluster::Picture& now);
 
+// Returns why visits are lost at that step, as a part of a sentence.
+base::Sentence causeOf(const cluster::FlowStep<std::string_view>& step,
+                       const cluster::Picture& now);
+// Null unless the step's Service is at fault.
+const cluster::Diagnosis* diagnosisBehind(const cluster::FlowStep<std::string_view>& step,
+                                          const cluster::Picture& now);
+
 } // namespace maqueta::story

@@ -132,7 +132,9 @@ Sentence whyItRestarted(const Story& story, const Picture& now, const Pods& pods
     if (failure && failure->beat->kind == BeatKind::ProbeFailed)
         return {
             MAQUETA_TEXT("Story", "Check its probe: the kubelet ends a container that fails it.")};
-    return remedyForRestarts(now, pods);
+
+    const Sentence advice = adviceFor(idOf(*pods.workload), now);
+    return advice.empty() ? Sentence{MAQUETA_TEXT("Story", "The pod's logs may say why.")} : advice;
 }
 
 // The claim of a StatefulSet's pod ends in the name of that pod.
@@ -225,7 +227,7 @@ Result afterWorkloads(const Story& story, const Picture& now) {
     fields.emplace_back("image", pods.workload->image);
     return {{whatRuns(story, *pods.workload), fields},
             howItCameAbout(story, now, pods),
-            {MAQUETA_TEXT("Story", "{n} of {all} {n|runs|run}"), fields}};
+            {MAQUETA_TEXT("Story", "Reached {n} of {all}"), fields}};
 }
 
 } // namespace maqueta::story

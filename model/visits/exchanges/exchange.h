@@ -2,6 +2,7 @@
 #pragma once
 
 #include "machines/containers/places.h"
+#include "visits/followed.h"
 #include "visits/visitors.h"
 
 #include <deque>
@@ -54,6 +55,7 @@ struct ExchangeState {
         std::string address;
         std::uint16_t followed = 0;
     } lookedUp;
+    std::optional<ServicePing> servicePing;
 };
 
 } // namespace maqueta::cluster

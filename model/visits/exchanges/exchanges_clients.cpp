@@ -267,11 +267,13 @@ void Exchanges::ping(shell::Ticket ticket, const ServingPod& pod, network::Ip to
         way.drawn && way.drawn->pod ? way.drawn->pod->nodeName : dataplane.nodeAt(to));
     std::optional<sim::Time> back;
     if (passes && machine.valid()) {
-        if (const auto there = visits_.carry(pod.machine, machine, at))
-            back = visits_.carry(machine, pod.machine, *there);
+        Hindrance hindrance;
+        if (const auto there = visits_.carry(pod.machine, machine, at, hindrance))
+            back = visits_.carry(machine, pod.machine, *there, hindrance);
     } else if (passes && !way.service && traffic::isPublic(to) && w_.plugged(pod.machine)) {
         back = at + traffic::internetRoundTrip;
     }
+    if (!back && way.service) state().servicePing = {now(), way.service->name.str()};
     finish(ticket, back ? Fate::Answered : Fate::TimedOut,
            back.value_or(now() + find(ticket)->dial.patience));
 }

@@ -1,5 +1,6 @@
 // A pod in trouble has kubectl's word and a few plain ones, and a pod on its usual way has neither.
 #include "picture/picture_maker.h"
+#include "picture/words/pod_refusal.h"
 #include "picture/words/pod_trouble.h"
 #include "stories/story.h"
 #include "test_program.h"
@@ -167,7 +168,7 @@ private Q_SLOTS:
             status.state.type = type;
             status.state.reason = reason;
             status.state.message = message;
-            return cluster::plainFailure({store::Root{}}, api::Pod(), {}, status).text();
+            return cluster::plainFailure({store::Root{}}, api::Pod(), {}, status).plain.text();
         };
         QCOMPARE(plain(Type::Terminated, "OOMKilled"), "it ran out of memory");
         QCOMPARE(plain(Type::Terminated, "ContainerStatusUnknown"),

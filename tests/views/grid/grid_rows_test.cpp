@@ -132,13 +132,12 @@ private Q_SLOTS:
         setImage("Deployment", "web", "web:missing");
         stage_->run(sim::seconds(50));
         showGrid();
-        expectOn(web_,
-                 {"3 Ready", "at least 3", "ProgressDeadlineExceeded", "the rollout is stuck"});
+        expectOn(web_, {"3 Ready", "at least 3", "ImagePullBackOff", "cannot be downloaded"});
         expectOn(replicaSet(0), {"ReplicaSet rev 2", "×2", "web:missing"});
         expectOn(replicaSet(1), {"ReplicaSet rev 1", "×3", "web:v1"});
 
         showGrid(260);
-        expectOn(web_, {"web", "×4", "ProgressDeadlineExceeded"});
+        expectOn(web_, {"web", "×4", "ImagePullBackOff"});
         expectOn(replicaSet(0), {"rev 2", "×2"});
     }
 

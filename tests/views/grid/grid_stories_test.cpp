@@ -188,7 +188,8 @@ private Q_SLOTS:
         stage.actAndWait(cluster::PowerOff{"worker-2"}, 420);
 
         cluster::Picture now = stage.picture();
-        now.visitors.front().lastLostVisit = now.now - sim::seconds(60);
+        now.visitors.front().flows.addLoss({.end = cluster::FlowEnd::Lost}, 1,
+                                           now.now - sim::seconds(60), now.now - sim::seconds(60));
         const auto told = stage.lastStory();
         const QString why = story::conclusionOf(*told, now).why.text().c_str();
         QVERIFY2(why.contains(" s, until the Service dropped"), qPrintable(why));

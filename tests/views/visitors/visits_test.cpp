@@ -181,7 +181,7 @@ private Q_SLOTS:
         QVERIFY(says("lost in 10 s · db is not found"));
         stage.act(served("db", 0));
         stage.run(sim::seconds(5));
-        QVERIFY(says("lost in 10 s · the Service db has no pod"));
+        QVERIFY(says("lost in [1-5] s · the Service db has no pod"));
         const cluster::Picture picture = stage.story().picture();
         QCOMPARE(diagram::visitRatesOf(picture).losses.at(0).pod, -1);
     }

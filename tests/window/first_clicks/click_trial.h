@@ -17,14 +17,16 @@ public:
     cluster::Picture picture() const { return cluster::pictureOf(world_); }
     Caption caption() const { return captionOf(teller_, picture()); }
 
+    // It counts the visits itself, for each of the last seconds.
     void runTo(sim::Time end) {
-        world_.runUntil(
-            std::max(world_.now(), sim::Time{end.ns - cluster::VisitSummary::period.ns}), *this);
-        const cluster::VisitCounts before = visitsSoFar();
-        world_.runUntil(end, *this);
+        for (auto age = std::ssize(countsByAge_) - 1; age >= 0; --age) {
+            const sim::Time then = end - sim::seconds(age);
+            if (then <= world_.now()) continue;
 
-        const cluster::VisitCounts after = visitsSoFar();
-        counted_ = {.sent = after.sent - before.sent, .answered = after.answered - before.answered};
+            world_.runUntil(then, *this);
+            std::shift_right(countsByAge_.begin(), countsByAge_.end(), 1);
+            countsByAge_.front() = visitsSoFar();
+        }
     }
 
     bool click(const cluster::Intervention& what) {
@@ -33,6 +35,7 @@ public:
         rowsBeforeClick_ = rowsOf(teller_, now);
         hadStopped_ =
             !rowsBeforeClick_.empty() && captionOf(teller_, now).has({"nothing can change"});
+        beforeClick_ = visitsSoFar();
         return world_.apply(what, ++acts_, *this).ok();
     }
 
@@ -48,7 +51,9 @@ public:
 
     std::string falsehoodOf(const Shown& shown) const {
         if (std::string lie = falsehoodOfEarlierRows(shown); !lie.empty()) return lie;
-        return ShownJudge(shown, world_, counted_).falsehood();
+        return ShownJudge(shown, world_,
+                          countedIn(shown.visits ? shown.visits->period : sim::Duration{}))
+            .falsehood();
     }
 
     // Returns what is false about all that is shown after the last click, or nothing.
@@ -56,7 +61,9 @@ public:
         const sim::Time begin = world_.now();
         Caption last, stuck;
         for (const int seconds : {20, 45, 70, 130, 250, 420, 900}) {
-            runTo(begin + sim::seconds(seconds));
+            if (std::string lie = falsehoodOnTheWayTo(begin + sim::seconds(seconds)); !lie.empty())
+                return lie;
+
             const Caption before = std::exchange(last, settledCaption());
             const bool isNews = last.outcome != before.outcome || last.says != before.says;
             if (const std::string lie = isNews ? falsehoodOf(shown()) : ""; !lie.empty())
@@ -70,6 +77,33 @@ public:
         for (const ShownRow& row : rowsOf(teller_, picture()))
             if (row.outcome == Outcome::Open) return "a row never ends: " + row.brief;
         return {};
+    }
+
+    // Returns what a caption says of visits and the trial's own counts do not bear out, or nothing.
+    std::string falsehoodOfVisits(const Caption& caption) const {
+        static const QRegularExpression total(
+            "(\\d+) in all|In all, (\\d+)|Since your action, (\\d+)");
+        constexpr std::int64_t underWay = 12;
+        const cluster::VisitCounts lately =
+            countedIn(cluster::VisitSummary::longestPeriod + sim::seconds(1));
+        const cluster::VisitCounts now = visitsSoFar();
+        const bool noneWaits = now.sent == now.answered + now.timedOut + now.refused;
+        if (caption.has({"visits fail:", "visits fail."}) &&
+            lately.timedOut + lately.refused == 0 && noneWaits)
+            return "no visit fails";
+
+        // After two clicks, the caption may be about the first.
+        const auto said = total.match(QString::fromStdString(caption.text()));
+        const std::int64_t lost =
+            (now.sent - now.answered) - (beforeClick_.sent - beforeClick_.answered);
+        const bool isOfLastClick = teller_.story() == teller_.stories().back();
+        if (!said.hasMatch() || !isOfLastClick) return {};
+
+        const std::int64_t count = said.captured(said.lastCapturedIndex()).toLongLong();
+        const bool mayBeOfEarlierClick = rowsBeforeClick_.size() > 1;
+        const bool fits =
+            count <= lost + underWay && (mayBeOfEarlierClick || count >= lost - underWay);
+        return fits ? "" : std::to_string(lost) + " visits were lost";
     }
 
     // Follows each advice of the caption on a copy. Returns the first that does not help, or
@@ -94,6 +128,32 @@ private:
         if (isTraced)
             qInfo("%.1f %s %s", beat.at.seconds(), beat.object.c_str(), beat.text.c_str());
         teller_.see(beat);
+    }
+
+    // In the first 70 seconds, captions about visitors change quickly.
+    std::string falsehoodOnTheWayTo(sim::Time end) {
+        constexpr sim::Duration pace = sim::seconds(5), longestWay = sim::seconds(25);
+        while (!world_.traffic()->groups.empty() && world_.now() + pace < end &&
+               end - world_.now() <= longestWay) {
+            runTo(world_.now() + pace);
+            const Caption said = settledCaption();
+            if (const std::string lie = falsehoodOfVisits(said); !lie.empty())
+                return lie + ", on the way: " + said.text();
+        }
+
+        runTo(end);
+        const std::string lie =
+            world_.traffic()->groups.empty() ? "" : falsehoodOfVisits(caption());
+        return lie.empty() ? lie : lie + ": " + caption().text();
+    }
+
+    cluster::VisitCounts countedIn(sim::Duration period) const {
+        const cluster::VisitCounts &now = countsByAge_.front(),
+                                   &then = countsByAge_.at(std::size_t(period.wholeSeconds()));
+        return {.sent = now.sent - then.sent,
+                .answered = now.answered - then.answered,
+                .timedOut = now.timedOut - then.timedOut,
+                .refused = now.refused - then.refused};
     }
 
     // The caption may have gone on to the newest action, so each action is asked.
@@ -135,7 +195,8 @@ private:
     cluster::World world_;
     story::Teller teller_;
     std::uint64_t acts_ = 100;
-    cluster::VisitCounts counted_;
+    std::array<cluster::VisitCounts, 12> countsByAge_{}; // By second.
+    cluster::VisitCounts beforeClick_;
     std::vector<ShownRow> rowsBeforeClick_;
     bool hadStopped_ = false; // Before the last click, nothing could change.
 };

@@ -215,7 +215,13 @@ private Q_SLOTS:
     void everyPairOfClicksEndsTruly() {
         using namespace first_clicks_test;
         const std::vector<Intervention> clicks = representativeClicks();
-        const ClickTrial start(playerOf("newShop")->history());
+        ClickTrial start(playerOf("newShop")->history());
+        if (tests::quickOrLong(false, true)) {
+            QVERIFY(start.click(
+                cluster::SetVisitors{.to = entranceOf(start.picture()), .perSecond = 3}));
+            start.runTo(calm + sim::seconds(15));
+        }
+        const sim::Time begin = std::max(calm, start.picture().now);
         const std::size_t stride = tests::quickOrLong<std::size_t>(31, 1);
 
         int pairs = 0, lies = 0;
@@ -224,7 +230,7 @@ private Q_SLOTS:
                                &second = clicks[i % clicks.size()];
             ClickTrial trial = start;
             QVERIFY(trial.click(first));
-            trial.runTo(calm + sim::seconds(30));
+            trial.runTo(begin + sim::seconds(30));
             // The first may have taken away what the second is aimed at.
             if (&first == &second || !trial.click(second)) continue;
 
@@ -287,7 +293,12 @@ private Q_SLOTS:
         QCOMPARE(verdictWith([](Shown& s) { s.caption.why = "Most visits fail"; }),
                  "another share fails");
         QCOMPARE(verdictWith([](Shown& s) { s.rows.front().brief = "Changed since"; }),
-                 "the row \"All are answered\" has become \"Changed since\"");
+                 "the row \"All were answered\" has become \"Changed since\"");
+        QCOMPARE(trial.falsehoodOfVisits(
+                     {story::Outcome::Met, "Most visits fail: DNS does not answer.", {}}),
+                 "no visit fails");
+        QCOMPARE(trial.falsehoodOfVisits({story::Outcome::Met, "In all, 80 failed.", {}}),
+                 "0 visits were lost");
         QCOMPARE(verdictWith([](Shown& s) { s.storeNumber = 3; }), "fewer members run");
         QCOMPARE(verdictWith([](Shown& s) { s.storeNumber = 0; }), "more members run");
     }

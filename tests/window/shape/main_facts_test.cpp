@@ -174,7 +174,7 @@ private Q_SLOTS:
         shop_.wait(420);
 
         const views::ChartData chart = app::chartOf(shop_.now(), {});
-        const QString span = match(caption(), R"(Visits failed for (\d+ s))");
+        const QString span = match(caption(), R"(visits failed for (\d+ s))");
         QVERIFY2(!span.isEmpty() && chart.outage, qPrintable(caption()));
         QCOMPARE(chart.outage->text, "visits fail for " + span);
         QCOMPARE(match(figuresOf(chart), R"((\d+) failed$)"), match(caption(), R"((\d+) failed)"));

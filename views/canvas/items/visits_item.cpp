@@ -3,6 +3,7 @@
 #include "diagram/application/board.h"
 #include "diagram/visits/visit_dots.h"
 #include "diagram/visits/visit_ways.h"
+#include "story/wording/visits.h"
 #include "views/canvas/items/item.h"
 #include "views/canvas/items/network_items.h"
 #include "views/canvas/view_items.h"
@@ -48,36 +49,6 @@ QString visitorsText(const cluster::Picture& picture) {
 bool isEntranceTaken(const diagram::Layout& layout) {
     const auto* plane = layout.as<diagram::ControlPlaneLayout>();
     return plane && plane->clientMachine >= 0;
-}
-
-// Returns the reason. Several pods of one workload on one node have the same.
-QString visitLossText(const cluster::Picture& picture, const diagram::VisitLoss& loss) {
-    const auto plain = [](std::string_view name) { return toQString(name).section('/', -1); };
-    const QString to = plain(loss.step.to);
-    QString who = plain(diagram::blamedPod(loss.step));
-    if (loss.pod >= 0) {
-        const cluster::PodPicture& pod = picture.pods[static_cast<std::size_t>(loss.pod)];
-        if (pod.machine >= 0)
-            who = CanvasText::tr("%1 on %2")
-                      .arg(toQString(pod.workload),
-                           toQString(picture.machines[std::size_t(pod.machine)].spec.name));
-    }
-    switch (loss.step.end) {
-    case FlowEnd::NotLetIn: return CanvasText::tr("a policy keeps them from %1").arg(who);
-    case FlowEnd::NotLetOut: return CanvasText::tr("a policy keeps %1 from calling").arg(who);
-    case FlowEnd::NoEndpoints:
-        return CanvasText::tr("the Service %1 has no pod for them").arg(plain(loss.step.service));
-    case FlowEnd::NoName: return CanvasText::tr("%1 is not found").arg(to);
-    case FlowEnd::NoDns: return CanvasText::tr("DNS does not answer");
-    case FlowEnd::NodeLost:
-        if (to.isEmpty()) return CanvasText::tr("no worker answers");
-        who = to;
-        break;
-    case FlowEnd::Served:
-    case FlowEnd::Lost:
-    case FlowEnd::AnswerLost: break;
-    }
-    return CanvasText::tr("%1 does not answer").arg(who);
 }
 
 // Writes what a pod, or a row of pods, gets. A loss takes the place of that. Returns whether there
@@ -223,11 +194,10 @@ void drawRoadNote(Drawing& d, const Item& item, const std::vector<diagram::Visit
     }
 
     const QString lost = CanvasText::tr("%1 of %2 lost").arg(lately.failed).arg(lately.total());
-    const QString total =
-        CanvasText::tr("%1 in %2 s").arg(lost).arg(cluster::VisitSummary::period.wholeSeconds());
+    const QString total = CanvasText::tr("%1 in %2 s").arg(lost).arg(lately.period.wholeSeconds());
     QStringList ways{total, lost};
     if (!losses.empty()) {
-        const QString reason = " · " + visitLossText(picture, losses.front());
+        const QString reason = " · " + sentenceText(story::causeOf(losses.front().step, picture));
         ways = QStringList{total + reason, lost + reason} + ways;
     }
 

@@ -15,6 +15,10 @@ namespace maqueta::views {
 namespace {
 
 void drawDeadlineOrVisitors(Drawing& d, const CanvasScene& scene, const QRectF& line) {
+    static constexpr std::string_view overdue = "ProgressDeadlineExceeded";
+    const auto isOverdue = [](const auto& workload) {
+        return workload.complaint.reason == overdue;
+    };
     const cluster::VisitsPicture visits = scene.picture().visits();
     const bool loses = visits.lately.failed > 0;
     Words words = boldWords(d);
@@ -22,6 +26,9 @@ void drawDeadlineOrVisitors(Drawing& d, const CanvasScene& scene, const QRectF& 
 
     if (const auto& wait = scene.pose().progress; wait && !loses) {
         ways = {"Rollout: " + ringText(*wait), ringText(*wait)};
+    } else if (std::ranges::any_of(scene.picture().workloads, isOverdue) && !loses) {
+        ways = {"Rollout: " + toQString(overdue),
+                toQString(overdue)}; // Its record keeps the cause.
     } else if (visits.perSecond > 0) {
         const QString answered =
             CanvasText::tr("%1 answered").arg(shareText(visits.lately.answeredOfThousand()));
