@@ -18,6 +18,7 @@ std::vector<BranchInfo> Branches::list() const {
         const history::Branch& branch = journal.branches()[i];
         BranchInfo info{.id = i,
                         .name = nameOf(i),
+                        .parent = branch.parent,
                         .forkedAt = branch.forkedAt,
                         .parting = {},
                         .acts = static_cast<std::size_t>(std::count_if(
@@ -157,6 +158,19 @@ Reply Branches::tryAgain(std::size_t acts, sim::Time at) {
     return branch == old ? Reply{} : Reply{.text = forkText(old, at)};
 }
 
+Reply Branches::tryAnotherWay(sim::Time at, std::uint64_t action) {
+    const std::vector<const history::Act*> path = history_.journal().path();
+    const auto act = std::ranges::find(path, action, &history::Act::number);
+    if (act == path.end() || at < history_.begin())
+        return {.ok = false, .text = tr("Time cannot go back to before that action.")};
+
+    stopComparing();
+    tryAgain(std::size_t(act - path.begin()), at);
+    playhead_.playsAfterAction_ = true;
+    return {.text = tr("Back at %1, before that action. Do something else, and you will see both.")
+                        .arg(views::clockLabel(at))};
+}
+
 Reply Branches::compareWith(std::uint32_t branch) {
     const history::Journal& journal = history_.journal();
     if (branch >= journal.branches().size() || branch == journal.current()) return {};
@@ -169,7 +183,7 @@ Reply Branches::compareWith(std::uint32_t branch) {
                             .arg(nameOf(branch), views::clockLabel(begin))};
     }
     setMemoryBudget(memoryBudget_);
-    const std::optional<sim::Time> parting = journal.parting(journal.current(), branch);
+    const std::optional<sim::Time> parting = compared_->parting();
     if (!parting) return {};
     return {.text = tr("They part at %1.").arg(views::clockLabel(*parting))};
 }

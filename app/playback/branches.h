@@ -36,6 +36,8 @@ public:
     void show(std::uint32_t branch, sim::Time at);
     // Goes back to `at` on a new branch, which keeps the first `acts` actions of the path.
     Reply tryAgain(std::size_t acts, sim::Time at);
+    // Does that for the moment before the action of that number, which came at `at`.
+    Reply tryAnotherWay(sim::Time at, std::uint64_t action);
     // Call after an action at `at` has forked a new branch from `kept`. Stores the film of `kept`,
     // and returns a message for the user.
     QString forked(std::uint32_t kept, std::optional<Lookahead::BranchFilm> film, sim::Time at);

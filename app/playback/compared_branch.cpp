@@ -14,8 +14,13 @@ constexpr std::ptrdiff_t mostBeatsBeside = 600;
 } // namespace
 
 ComparedBranch::ComparedBranch(std::uint32_t branch, const history::History& shown)
-    : branch_(branch), history_(shown) {
+    : branch_(branch), shown_(shown.journal().current()), history_(shown) {
     history_.switchTo(branch, shown.now());
+
+    // What was undone to try the shown branch instead is what people want to compare it with.
+    if (shown.journal().branches()[shown_].parent == branch)
+        while (history_.redo()) {
+        }
     teller_ = firstTeller();
 }
 
@@ -80,6 +85,8 @@ Comparison ComparedBranch::beside(const Moment& mine, QString name, sim::Time tr
     followStories({beats.begin(), end});
     frame.caption = conclusionAt(*frame.picture);
     out.story = teller_.story();
+    out.stories = teller_.stories();
+    out.parting = parting();
     frame.compared = mine.frame.picture;
     frame.comparedParts = diagram::partsOf(mine.frame.story.get());
     if (frame.comparedParts == diagram::StoryParts{})

@@ -17,6 +17,9 @@ public:
     ComparedBranch(std::uint32_t branch, const history::History& shown);
 
     std::uint32_t branch() const { return branch_; }
+    std::optional<sim::Time> parting() const {
+        return history_.journal().parting(shown_, history_.journal().current());
+    }
     // Call after a branch with a lower number was removed.
     void moveUp() { --branch_; }
     history::History& history() { return history_; }
@@ -31,6 +34,7 @@ private:
     views::Caption conclusionAt(const cluster::Picture& now) const;
 
     std::uint32_t branch_;
+    std::uint32_t shown_; // In its own copy of the journal.
     history::History history_;
     cluster::PictureMaker pictures_;
     cluster::StorePictureMaker stores_;

@@ -7,6 +7,7 @@
 #include "history/journal.h"
 #include "history/series.h"
 #include "views/canvas/frame.h"
+#include "views/gauge/way_row.h"
 #include "views/lessons/lesson_state.h"
 #include "views/style/trace_words.h"
 
@@ -29,6 +30,7 @@ namespace maqueta::app {
 struct BranchInfo {
     std::uint32_t id = 0;
     QString name;
+    std::uint32_t parent = 0;
     sim::Time forkedAt;
     // From when it is another one than the shown branch; none = it is not, or it is the same.
     std::optional<sim::Time> parting;
@@ -59,6 +61,9 @@ struct Comparison {
     std::vector<history::Series::Sample> series = {};
     history::Usage usage = {};
     std::shared_ptr<const story::Story> story = {}; // The one that its caption concludes, or null.
+    story::Stories stories = {};
+    std::optional<sim::Time> parting = {};                 // Empty if both have the same actions.
+    std::optional<std::array<views::WayRow, 2>> ways = {}; // The shown branch comes first.
 };
 
 // An action of the person, and its verdict at the displayed moment.
@@ -102,6 +107,8 @@ struct Moment {
     bool building = false;     // The Application view edits, and time passes by the clock.
     bool followsClock = false; // See Playhead::setTyping().
     bool maySkipWait = false;
+    bool explainsAll = true; // See Playhead::setExplainsAll().
+    bool hurried = false;    // Playback hurries through the frame's story, or has done so.
     bool playing = false;
     bool rests = false; // it does not play, nor does a step of it run
     diagram::Pacing pacing = diagram::Pacing::Story;

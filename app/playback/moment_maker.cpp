@@ -1,6 +1,8 @@
 #include "app/playback/moment_maker.h"
 
 #include "app/playback/told_write.h"
+#include "story/ways.h"
+#include "story/words.h"
 #include "views/canvas/words.h"
 
 #include <algorithm>
@@ -71,9 +73,22 @@ void MomentMaker::tell(Moment& moment) {
     frame.messages = false;
     frame.teaches = lesson_ && !lesson_->isLeft();
     told = frame.teaches ? addLeadInOfLesson(frame, told) : addLeadIn(moment, told);
+    if (!frame.teaches) calmCaption(moment);
     if (told && !frame.asks && says() != Narrator::Says::NoCauses) addChoice(frame, *told);
     if (frame.story && !frame.step && !frame.choice && says() == Narrator::Says::All)
         addRefusal(frame);
+}
+
+// Nobody could read the steps of a story that is hurried through, so its first sentence stays.
+void MomentMaker::calmCaption(Moment& moment) const {
+    views::Frame& frame = moment.frame;
+    moment.explainsAll = playhead_.explainsAll_;
+    moment.hurried =
+        !moment.explainsAll && frame.story && playhead_.explained_.hurries(*frame.story);
+    if (!frame.step || !frame.story || !playhead_.hurries(*frame.story)) return;
+
+    frame.caption = views::captionText(*frame.story->steps.front());
+    frame.caption.rest.clear();
 }
 
 // The coming step has the caption while its cause travels. Rows and verdicts wait for its result.
@@ -150,7 +165,8 @@ void MomentMaker::addChoice(views::Frame& frame, const diagram::Director::Told& 
     else if (told.cue >= 0)
         frame.choice = choice_.of(told.beat, history_, *frame.picture);
 
-    const bool givesReasons = told.cue < 0 && says() == Narrator::Says::All;
+    const bool givesReasons =
+        told.cue < 0 && frame.caption.beat > 0 && says() == Narrator::Says::All;
     if (givesReasons && frame.choice && !frame.choice->why.empty())
         frame.caption.rest = views::sentenceText(frame.choice->why) + ' ' +
                              tr("The Scheduler only writes the record.");
@@ -180,6 +196,28 @@ void MomentMaker::addStore(Moment& moment, cluster::Picture& picture) {
                                    .arg(picture.etcdMembers);
 }
 
+views::WayRow MomentMaker::rowOfWay(const story::WaySummary& way) {
+    const auto recovery = [](std::optional<sim::Duration> time) {
+        return !time           ? tr("not yet")
+               : time->ns == 0 ? QStringLiteral("–")
+                               : views::sentenceText(story::spanOf(*time));
+    };
+    QStringList actions;
+    for (const base::Sentence& title : way.actions) actions << views::sentenceText(title);
+    return {actions.isEmpty() ? tr("Nothing") : actions.join("; "), QString::number(way.lostVisits),
+            recovery(way.visitsRecovered), recovery(way.podsRecovered)};
+}
+
+// A what-if has its own answer, and in an exercise the rows would give results away.
+void MomentMaker::addWays(Moment& moment) const {
+    Comparison& other = *moment.comparison;
+    if (!other.parting || says() != Narrator::Says::All || !branches_.addedActs().empty()) return;
+
+    const auto ways = story::summariesOf({moment.frame.stories, *moment.frame.picture},
+                                         {other.stories, *other.frame.picture}, *other.parting);
+    other.ways = {rowOfWay(ways[0]), rowOfWay(ways[1])};
+}
+
 void MomentMaker::addComparison(Moment& moment, sim::Time trail) {
     moment.comparison = branches_.beside(moment, trail);
     if (!moment.comparison) return;
@@ -188,6 +226,7 @@ void MomentMaker::addComparison(Moment& moment, sim::Time trail) {
     if (run_.comparedFilter_) run_.comparedFilter_->drawOver(other);
     if (says() != Narrator::Says::All) other.caption = Narrator::symptomsOf(*other.picture);
 
+    addWays(moment);
     moment.frame.compared = other.picture;
     moment.frame.comparedParts = other.comparedParts;
 }
@@ -300,7 +339,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     out->branches = branches_.list();
     out->branch = out->branches[out->branchId].name;
     out->edits = editor_.edits().list(journal);
-    if (journal.forksAt(history_.now()))
+    if (journal.forksAt(history_.now()) || playhead_.hasWatchedFuture())
         out->fork = tr("branch %1").arg(journal.branches().size() + 1);
     addComparison(*out, trail);
     out->memoryUsed = branches_.memoryUsed();

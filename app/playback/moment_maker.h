@@ -9,6 +9,7 @@
 #include "application/graph_maker.h"
 #include "picture/picture_maker.h"
 #include "picture/store/store_picture_maker.h"
+#include "story/ways.h"
 
 #include <QCoreApplication>
 
@@ -52,6 +53,9 @@ private:
     void leaveOutComingSnapshot(cluster::Picture& picture) const;
     void addRefusal(views::Frame& frame);
     void addComparison(Moment& moment, sim::Time trail);
+    void addWays(Moment& moment) const;
+    static views::WayRow rowOfWay(const story::WaySummary& way);
+    void calmCaption(Moment& moment) const;
     void addChoice(views::Frame& frame, const diagram::Director::Told& told);
     Narrator::Says says() const;
     static views::Caption welcomeCaption(const cluster::Picture& picture);

@@ -49,7 +49,8 @@ Player::Player(document::Document document, cluster::Configuration configuration
 }
 
 Player::Player(const document::Document& document, std::vector<base::Json> objects,
-               std::string title, sim::Time calm)
+               std::string title, sim::Time calm,
+               const std::optional<cluster::SetVisitors>& visitors)
     : Player(document, *document.settings.configuration()) {
     const sim::Time latest = history_.now() + longestBoot;
     while (history_.now() < latest && !everyNodeReady(cluster::pictureOf(history_.world())))
@@ -57,6 +58,12 @@ Player::Player(const document::Document& document, std::vector<base::Json> objec
     if (!objects.empty()) {
         const base::Status status = history_.act(cluster::builtIn(
             cluster::ApplyObjects{.objects = std::move(objects), .title = std::move(title)}));
+        MAQUETA_CHECK(status.ok());
+    }
+    if (visitors) {
+        constexpr sim::Duration head = sim::seconds(25); // Its pods are Ready by then.
+        history_.advance(std::max(calm - head, history_.now()));
+        const base::Status status = history_.act(cluster::builtIn(*visitors));
         MAQUETA_CHECK(status.ok());
     }
     runTo(std::max(calm, history_.now()));

@@ -20,7 +20,7 @@ public:
     // Boots the cluster, applies the objects, if any, and goes on to a calm moment. The story
     // begins there, so nothing of it can be undone.
     Player(const document::Document& document, std::vector<base::Json> objects, std::string title,
-           sim::Time calm);
+           sim::Time calm, const std::optional<cluster::SetVisitors>& visitors = {});
     Q_DISABLE_COPY_MOVE(Player) // Its parts point at each other.
 
     DocumentEditor& editor() { return editor_; }

@@ -129,12 +129,41 @@ bool Playhead::holdAtAnswer(double wallMs) {
     return true;
 }
 
+bool Playhead::mayHurry() const {
+    return !explainsAll_ && playing_ && pacing_ == diagram::Pacing::Story && !typing_ &&
+           !inLesson();
+}
+
+// It ends where the rate changes, so that no step that is new is skipped.
+double Playhead::hurriedStep(double step) const {
+    const diagram::Director& director = lookahead_.director();
+    const double rate = mayHurry() ? explained_.rateAt(director, movie_) : 1;
+    const double left =
+        ExplainedSteps::nextChangeAfter(director, movie_).value_or(film().end()) - movie_;
+    return std::max(step, std::min(step * rate, left));
+}
+
+void Playhead::explain(cluster::RecordSeq action) {
+    std::optional<double> begin, end;
+    for (const diagram::Director::Told& step : lookahead_.director().told()) {
+        if (!step.story || step.story->action->seq != action) continue;
+        begin = begin.value_or(step.leadsFrom);
+        end = step.readUntil();
+    }
+    if (!begin) return;
+
+    explained_.explainFrom(action);
+    scrub(*begin);
+    play();
+    explainsUntil_ = end;
+}
+
 // Advances playback, but not past a question, its answer, the student's turn or the end of a step.
 bool Playhead::playFor(double wallMs) {
     const double playRate = pacing_ == diagram::Pacing::Story ? rate_ : 1;
     const bool steps = (pauseAt_ && !playing_) || (lesson_ && lesson_->showsAnswer());
     const double leastRate = steps ? stepRate_ : 0;
-    const double step = wallMs * std::max(playRate, leastRate);
+    const double step = hurriedStep(wallMs * std::max(playRate, leastRate));
     filmLags_ = !lookahead_.runAhead(history_, movie_ + step + filmAheadMs);
     double next = movieAfter(wallMs, step);
 
@@ -161,8 +190,11 @@ bool Playhead::playFor(double wallMs) {
         playing_ = false;
     }
 
+    if (explainsUntil_ && next >= *explainsUntil_) return scrub(std::max(next, shown()));
+
     if (next <= movie_) return false;
     advanceTo(next);
+    explained_.note(lookahead_.director(), movie_);
     return true;
 }
 
@@ -250,6 +282,14 @@ bool Playhead::hasFuture() const {
            history_.journal().forksAt(history_.now());
 }
 
+bool Playhead::hasWatchedFuture() const {
+    constexpr sim::Duration worthKeeping = sim::seconds(2);
+    const story::Stories stories = lookahead_.director().storiesAt(movie_);
+    const bool hasAction = !stories.empty() && !stories.back()->isSetUp;
+    return hasAction && !lesson_ && movie_ < shown() &&
+           film().simulatedAt(shown()) - history_.now() >= worthKeeping;
+}
+
 bool Playhead::timePasses() const {
     constexpr double soonMs = 500;
     constexpr sim::Duration oneWrite = sim::milliseconds(50);
@@ -315,6 +355,7 @@ void Playhead::setBuilding(bool building) {
 // Nothing can be filmed before the moment where the run begins.
 void Playhead::rebuildFilmAfter(double movie) {
     movie_ = std::max(movie, movieOfBegin());
+    explainsUntil_.reset();
     lookahead_.rebuildFilmAfter(history_, movie_);
     if (run_) run_->lookAgain();
     ++reshoots_;
@@ -478,6 +519,7 @@ bool Playhead::scrub(double movie, const std::atomic<bool>* stop) {
     if (lesson_ && movie_ != before) lesson_->moveTo(told());
     explored_ |= movie_ < shown();
     pauseAt_.reset();
+    explainsUntil_.reset();
     hurried_.reset();
     byClock_.reset();
     const sim::Time at = std::max(film().simulatedAt(movie_), history_.begin());

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "app/playback/activity.h"
+#include "app/playback/explained_steps.h"
 #include "app/playback/goal_run.h"
 #include "app/playback/lessons/lesson_show.h"
 #include "app/playback/lookahead.h"
@@ -44,6 +45,12 @@ public:
     bool scrub(double movie, const std::atomic<bool>* stop = nullptr);
     void seek(sim::Time to);
 
+    // Unless this is set, playback hurries through a kind of story that it has told before.
+    void setExplainsAll(bool all) { explainsAll_ = all; }
+    void explainNextAction() { explained_.explainFrom(history_.world().nextSeq()); }
+    // Tells the story of that action in full, and then returns to the newest moment.
+    void explain(cluster::RecordSeq action);
+
     // Starts "Run until…". The following ticks search for the goal while the picture stands still,
     // and then fast-forward to it. Playing, pausing or seeking cancels the run.
     void runUntil(const Goal& goal);
@@ -56,6 +63,8 @@ public:
     // Whether the displayed moment has a future that a new action would replace: later moments
     // already shown, later actions, the rest of a lesson, or a run to a goal.
     bool hasFuture() const;
+    // Whether a person has gone back from what an action has led to, so that acting would lose it.
+    bool hasWatchedFuture() const;
     // Whether playback runs, and is not slowed down to show a message or a caption.
     bool timePasses() const;
     // Set while a client waits for a response. The cluster then runs in real time, whatever the
@@ -110,6 +119,11 @@ private:
     bool holdAtQuestion(double step);
 
     double movieAfter(double wallMs, double step) const;
+    bool hurries(const story::Story& story) const {
+        return mayHurry() && explained_.hurries(story);
+    }
+    bool mayHurry() const;
+    double hurriedStep(double step) const;
     void advanceTo(double movie);
     void runOneBeatWhenPaused();
     void goByTheClock(double wallMs);
@@ -146,6 +160,9 @@ private:
     std::optional<double> storyRate_; // Restored when building ends.
     std::optional<double> pauseAt_;   // The movie time at which the current step ends.
     double stepRate_ = 0;             // The minimum playback rate of that step.
+    ExplainedSteps explained_;
+    bool explainsAll_ = true;
+    std::optional<double> explainsUntil_; // In movie time.
     std::optional<GoalRun> run_;
     std::optional<Reply> news_;
     diagram::Pacing pacing_ = diagram::Pacing::Story;
@@ -156,6 +173,7 @@ private:
     std::optional<LessonShow> lesson_;
     std::optional<sim::Time> turn_; // Where an exercise stops playing and the student takes over.
     bool turnIsDue_ = false;
+    bool playsAfterAction_ = false; // Time waits for the other way that a person wants to try.
     bool playsAfterAnswer_ = false; // Playback was running when the question appeared.
 };
 

@@ -36,7 +36,11 @@ std::vector<ReadyMadeCluster> ReadyMade::rows() {
     };
 
     return {
-        {"newShop", tr("Running cluster with a shop"), usual, shop, shopTitle},
+        {.id = "newShop",
+         .text = tr("Running cluster with a shop"),
+         .objects = shop,
+         .title = shopTitle,
+         .visitors = {{.name = "web", .to = "service/default/web", .perSecond = 10}}},
         {"newBlog", tr("Running cluster with a blog"), usual, objectsOfExample("blog.yaml"),
          tr("Blog")},
         {"newEmpty", tr("Empty cluster"), usual},
@@ -71,14 +75,16 @@ std::vector<ReadyMadeCluster> readyMadeClusters() {
     return ReadyMade::rows();
 }
 
-std::unique_ptr<Player> playerOf(const ReadyMadeCluster& made, api::Version version) {
+std::unique_ptr<Player> playerOf(const ReadyMadeCluster& made, api::Version version,
+                                 bool withVisitors) {
     document::Document document = document::newCluster(made.topology);
     document.settings.version = version;
 
-    constexpr sim::Time calmMoment{sim::seconds(60).ns};
     if (made.fromPowerOn)
         return std::make_unique<Player>(document, *document.settings.configuration());
-    return std::make_unique<Player>(document, made.objects, made.title.toStdString(), calmMoment);
+    return std::make_unique<Player>(document, made.objects, made.title.toStdString(),
+                                    story::firstShownMoment,
+                                    withVisitors ? made.visitors : std::nullopt);
 }
 
 } // namespace maqueta::app

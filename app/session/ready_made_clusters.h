@@ -15,6 +15,7 @@ struct ReadyMadeCluster {
     QString title = {};                   // What the history calls the objects.
     bool fromPowerOn = false;             // Otherwise it opens at a calm moment.
     bool opensTerminal = false;
+    std::optional<cluster::SetVisitors> visitors = {};
 };
 
 // The first is the cluster that the window opens with.
@@ -22,6 +23,7 @@ std::vector<ReadyMadeCluster> readyMadeClusters();
 
 // With several control planes and workers, CoreDNS runs on workers, so that applications outlive
 // their control plane.
-std::unique_ptr<Player> playerOf(const ReadyMadeCluster& made, api::Version version);
+std::unique_ptr<Player> playerOf(const ReadyMadeCluster& made, api::Version version,
+                                 bool withVisitors = false);
 
 } // namespace maqueta::app

@@ -81,8 +81,8 @@ void Session::openNew(const cluster::Topology& topology) {
 }
 
 void Session::openReadyMade(const ReadyMadeCluster& made) {
-    thread_.post([this, made] {
-        std::unique_ptr<Player> player = playerOf(made, newVersion_);
+    thread_.post([this, made, withVisitors = invitesVisitors_] {
+        std::unique_ptr<Player> player = playerOf(made, newVersion_, withVisitors);
         player->play();
         show(std::move(player));
     });

@@ -91,6 +91,7 @@ public:
     // The clusters that the functions above make have this version of Kubernetes.
     api::Version newVersion() const { return newVersion_; }
     void setNewVersion(api::Version version) { newVersion_ = version; }
+    void setInvitesVisitors(bool invites) { invitesVisitors_ = invites; } // To the shop.
     // Performs a built-in lesson or a file, and shows it from its beginning. It is answered as
     // open() is, with the title for a path and without a length.
     void openLesson(const QString& name);
@@ -196,6 +197,7 @@ private:
     std::optional<Displayed> displayed() const;
 
     std::atomic<api::Version> newVersion_ = api::newestVersion;
+    bool invitesVisitors_ = false;
     std::atomic<bool> openingCancelled_ = false;
     std::atomic<bool> closing_ = false;
     std::atomic<int> editsToShow_ = 0;

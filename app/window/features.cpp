@@ -14,6 +14,9 @@
 #include "app/window/course/results/results_connections.h"
 #include "app/window/editing/editor_connections.h"
 #include "app/window/editing/remedy_offer.h"
+#include "app/window/experiments/other_ways.h"
+#include "app/window/experiments/placing_acts.h"
+#include "app/window/experiments/visitors_gauge.h"
 #include "app/window/files/file_commands.h"
 #include "app/window/frame/appearance.h"
 #include "app/window/frame/search.h"
@@ -34,6 +37,7 @@ void addFeatures(Workspace& workspace) {
     new RemedyOffer(workspace);
     new FileCommands(workspace, *objects);
     new ClientCommands(workspace);
+    new PlacingActs(workspace);
     new TrafficActs(workspace);
     new MachineActs(workspace, *objects);
     new FaultActs(workspace);
@@ -49,7 +53,8 @@ void addFeatures(Workspace& workspace) {
     new ChartCommands(workspace);
     new Search(workspace);
     new FirstSteps(workspace);
-    new WhatHappened(workspace);
+    new VisitorsGauge(workspace);
+    new OtherWays(workspace, *new WhatHappened(workspace));
     new Help(workspace);
 }
 

@@ -33,22 +33,6 @@ bool mustBeReplaced(const cluster::Field& field) {
            !field.pointer.ends_with("/image");
 }
 
-cluster::EditObjects editsOf(const std::vector<cluster::FieldChange>& changes, const Graph& graph) {
-    cluster::EditObjects act;
-    for (std::size_t i = 0; i < changes.size(); ++i) {
-        const cluster::Field& field = changes[i].field;
-        if (i == 0 || field.object != changes[i - 1].field.object) {
-            const Json before = manifestOf(field.object, graph);
-            if (before.is_null()) return {};
-
-            if (mustBeReplaced(field)) act.edits.push_back({before, nullptr});
-            act.edits.push_back({mustBeReplaced(field) ? Json() : before, before});
-        }
-        applyChange(changes[i], act.edits.back().after);
-    }
-    return act;
-}
-
 std::string inBrief(const Json& value) {
     constexpr std::size_t longest = 28;
     const std::string text = base::replaced(
@@ -84,6 +68,22 @@ bool isProblemOf(const cluster::Diagnosis& diagnosis, const Problem& problem) {
 }
 
 } // namespace
+
+cluster::EditObjects editsOf(const std::vector<cluster::FieldChange>& changes, const Graph& graph) {
+    cluster::EditObjects act;
+    for (std::size_t i = 0; i < changes.size(); ++i) {
+        const cluster::Field& field = changes[i].field;
+        if (i == 0 || field.object != changes[i - 1].field.object) {
+            const Json before = manifestOf(field.object, graph);
+            if (before.is_null()) return {};
+
+            if (mustBeReplaced(field)) act.edits.push_back({before, nullptr});
+            act.edits.push_back({mustBeReplaced(field) ? Json() : before, before});
+        }
+        applyChange(changes[i], act.edits.back().after);
+    }
+    return act;
+}
 
 std::optional<OfferedRemedy> remedyOf(const cluster::Diagnosis& diagnosis, const Graph& graph) {
     if (diagnosis.action) return OfferedRemedy{diagnosis.label, {}, *diagnosis.action};

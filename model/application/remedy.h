@@ -12,6 +12,9 @@ struct OfferedRemedy {
     cluster::Intervention act;
 };
 
+// Empty if the graph lacks the manifest of one of these objects.
+cluster::EditObjects editsOf(const std::vector<cluster::FieldChange>& changes, const Graph& graph);
+
 // Where the diagnosis has no remedy of its own, this is the fix of the graph's problem, as F8 shows
 // it. The graph must be of the same moment.
 std::optional<OfferedRemedy> remedyOf(const cluster::Diagnosis& diagnosis, const Graph& graph);

@@ -385,6 +385,8 @@ Status World::carryOut(const Intervention& act, std::uint64_t number, Observer& 
         b.fields.emplace_back(field::workload, workload.name);
         b.fields.emplace_back(field::workloadKind, workload.kind);
     }
+    if (act.isBuiltIn && effectOf(act) == ActEffect::VisitorsCome)
+        b.fields.emplace_back(field::how, "built-in");
     addLabel(b, act);
     addDrainedNode(b, act, storeRoot());
     // A refused act must leave no mark, not even a beat: it is tried on a copy first, which costs a

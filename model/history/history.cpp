@@ -246,14 +246,14 @@ void History::dropAfter(sim::Time at, std::uint64_t beatSeq) {
     end_ = at;
 }
 
-base::Status History::act(cluster::Intervention what) {
+base::Status History::act(cluster::Intervention what, bool forks) {
     advance(now()); // a replay does an act after every event of its moment
     const std::uint64_t firstSeq = world_.nextSeq();
     Held held;
     if (base::Status status = world_.apply(what, journal_.nextNumber(), held); !status)
         return status;
     const std::uint32_t branch = journal_.current();
-    journal_.add(world_.now(), std::move(what));
+    journal_.add(world_.now(), std::move(what), forks);
     if (journal_.current() != branch) {
         trails_.insert_or_assign(branch, leaveTrail());
         countBeats();

@@ -69,7 +69,7 @@ public:
     cluster::World worldAt(sim::Time at) const;
 
     // Does something at the cursor. Refused acts leave no mark.
-    base::Status act(cluster::Intervention what);
+    base::Status act(cluster::Intervention what, bool forks = false); // See Journal::add().
     // Moves the cursor to just before the last act and takes it back; nullopt when there is none.
     // With the number of an act, all acts from that one on are taken back in one replay.
     std::optional<Act> undo(std::uint64_t backTo = 0);

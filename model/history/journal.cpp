@@ -82,9 +82,9 @@ std::uint32_t Journal::fork(std::size_t acts, sim::Time at, std::vector<Act> own
     return static_cast<std::uint32_t>(branches_.size() - 1);
 }
 
-std::uint64_t Journal::add(sim::Time at, cluster::Intervention what) {
+std::uint64_t Journal::add(sim::Time at, cluster::Intervention what, bool forks) {
     const std::uint64_t number = nextNumber_++;
-    if (forksAt(at)) {
+    if (forks || forksAt(at)) {
         const std::vector<const Act*> before = path();
         const auto kept = static_cast<std::size_t>(
             std::count_if(before.begin(), before.end(), [&](const Act* a) { return a->at <= at; }));

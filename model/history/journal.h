@@ -74,8 +74,9 @@ public:
     const SavePoint* begin() const { return branches_[current_].begin.get(); }
 
     // Adds an act at the end of the current path. When the path has later acts, or undone ones,
-    // they stay where they are and a new branch begins. Returns the act's number.
-    std::uint64_t add(sim::Time at, cluster::Intervention what);
+    // they stay where they are and a new branch begins. With `forks` it does in any case. Returns
+    // the act's number.
+    std::uint64_t add(sim::Time at, cluster::Intervention what, bool forks = false);
     // Adds a branch that has the first acts of the current path, and then its own, which get their
     // numbers here. It is not switched to.
     std::uint32_t fork(std::size_t acts, sim::Time at, std::vector<Act> own = {});

@@ -52,6 +52,7 @@ struct Trouble {
         NoVolume,
         Labels,
         OtherNode,
+        ControlPlane,
         Affinity,
         AntiAffinity,
         Spread,
@@ -64,6 +65,7 @@ struct Trouble {
         ImagePolicy,
         Root,
         Ends,
+        InitRuns,
         Command,
         OutOfMemory,
         Crash,
@@ -82,6 +84,7 @@ struct Trouble {
         // A Service.
         Selector,
         TargetPort,
+        Protocol,
         SharedLabel,
         Loopback
     };

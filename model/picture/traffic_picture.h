@@ -1,6 +1,7 @@
 // Services, routers and visitors in a Picture.
 #pragma once
 
+#include "acts/intervention.h"
 #include "sim/time.h"
 #include "traffic/http/router_outline.h"
 #include "visits/flows.h"
@@ -81,6 +82,7 @@ struct VisitorsPicture {
     std::optional<sim::Duration> p99;
     VisitSummary lately = {};
     FlowLog flows = {}; // Where the visits went.
+    SetVisitors wish = {};
 };
 
 // All groups of visitors together.

@@ -181,7 +181,8 @@ void paintTraffic(const Signs& signs, const traffic::Known& known, const store::
                                     .median = group.latencies.percentile(50),
                                     .p99 = group.latencies.percentile(99),
 
-                                    .flows = group.flows});
+                                    .flows = group.flows,
+                                    .wish = group.wish});
     }
     summarizeVisits(picture);
 

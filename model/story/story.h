@@ -222,7 +222,7 @@ struct Story {
     Meanwhile meanwhile = {};
     bool superseded = false; // A later action asks for something else.
     bool isUndone = false;   // Superseded by the restore of an older snapshot.
-    bool isSetUp = false;    // The action applies the cluster's initial objects.
+    bool isSetUp = false;    // The action brings the cluster's initial objects or visitors.
     std::optional<Closed> closed = {};
     std::shared_ptr<const Row> row = {}; // As Teller::settle() has last judged it.
 

@@ -235,6 +235,12 @@ bool hasOnlySent(const Story& story, const Beat& request) {
     return story.goal == Goal::Other && sends && request.at - story.action->at < sim::seconds(1);
 }
 
+// A ready-made cluster gets its visitors before anybody sees it.
+bool invitesFirstVisitors(const Stories& earlier, const Beat& action) {
+    return earlier.size() == 1 && earlier.front()->isSetUp && action.at < firstShownMoment &&
+           action.get(field::how) == "built-in";
+}
+
 bool isOfHelmRecord(const Beat& beat) {
     constexpr std::string_view name = "sh.helm.release.";
     if (beat.kind != BeatKind::RequestAnswered) return base::contains(beat.object, name);
@@ -317,8 +323,9 @@ bool Teller::begin(const Beat& beat) {
 
     // An example, or the files that were opened, are applied as soon as the nodes are Ready.
     Story story = storyOf(beat);
-    story.isSetUp = told_ == 0 && story.goal == Goal::Request && booted_ &&
-                    beat.at - *booted_ < sim::seconds(1);
+    const bool appliesFirst = told_ == 0 && story.goal == Goal::Request && booted_ &&
+                              beat.at - *booted_ < sim::seconds(1);
+    story.isSetUp = appliesFirst || invitesFirstVisitors(stories_, beat);
     if (past_) story = closedStory(std::move(story), past_);
     keepLast(stories_, std::make_shared<const Story>(std::move(story)), mostStories);
     told_ = beat.seq;

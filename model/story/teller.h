@@ -16,6 +16,9 @@ namespace maqueta::story {
 
 struct Plot;
 
+// A ready-made cluster is calm by then, and people see it from then on.
+inline constexpr sim::Time firstShownMoment{sim::seconds(60).ns};
+
 class Teller {
 public:
     Teller() = default;

@@ -8,7 +8,8 @@ namespace {
 
 constexpr std::int64_t thinning = 4;
 constexpr std::int64_t widestStride = 256;
-constexpr std::int64_t keptOfStride = 48;
+constexpr std::int64_t keptOfStride = 46;
+constexpr sim::Duration keptWhole = sim::minutes(1); // For the gauge.
 
 // Returns n when this is one of every n seconds that stay equally long.
 std::int64_t strideOf(const FlowSecond& second) {
@@ -38,6 +39,13 @@ FlowStep<std::string_view> FlowSecond::stepOf(const Flow& flow) const {
     const FlowStep<std::uint16_t>& step = flow.step;
     return {names[step.from], names[step.service], names[step.to],
             step.end,         step.cause,          names[step.machine]};
+}
+
+std::optional<sim::Duration> medianOf(std::vector<sim::Duration> times) {
+    if (times.empty()) return {};
+    const auto middle = times.begin() + std::ssize(times) / 2;
+    std::ranges::nth_element(times, middle);
+    return *middle;
 }
 
 std::int64_t FlowSecond::lost() const {
@@ -88,7 +96,8 @@ void FlowLog::add(FlowSecond second) {
         return std::tuple(step.to, step.from, step.service, step.end, step.cause, step.machine);
     });
     std::erase_if(seconds, [&](const auto& old) {
-        return second.ended - old->ended > sim::seconds(keptOfStride * strideOf(*old));
+        return second.ended - old->ended >
+               std::max(keptWhole, sim::seconds(keptOfStride * strideOf(*old)));
     });
     seconds.push_back(std::make_shared<const FlowSecond>(std::move(second)));
 }

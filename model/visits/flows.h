@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -64,12 +65,15 @@ struct FlowSecond {
     std::vector<std::string> names;
     std::vector<Flow> flows;
     std::int64_t answered = 0;
+    std::optional<sim::Duration> median = {}; // The response time of those.
 
     std::int64_t lost() const;
 
     void add(const FlowStep<std::string_view>& step, std::int64_t visits);
     FlowStep<std::string_view> stepOf(const Flow& flow) const;
 };
+
+std::optional<sim::Duration> medianOf(std::vector<sim::Duration> times);
 
 // The visits that one cause has cost in one stretch of time. A pause ends the stretch, and so does
 // each action of a person, so that the sum since an action is exact.

@@ -282,8 +282,9 @@ const char* causeOfNoEndpoint(const traffic::Service& service, const store::Tabl
     return cause;
 }
 
-std::string openPortsOf(const api::Pod& pod, const traffic::Dataplane& dataplane) {
+std::string openPortsOf(const api::Pod& pod, const WorldDataplane& dataplane) {
     std::set<std::int32_t> ports;
+    for (const std::uint16_t port : dataplane.portsOfPrograms(pod)) ports.insert(port);
     for (const api::Container& container : pod.spec->containers) {
         ports.insert(images::configOf(container.image).port);
         for (const api::ContainerPort& port : container.ports) ports.insert(port.containerPort);

@@ -21,8 +21,8 @@ RequestEvent notePolicy(RequestLeg& leg, const traffic::Policies& policies,
                         const base::Text& protocol);
 
 void noteService(RequestLeg& leg, const traffic::Service& service, const store::Table& objects);
-// The TCP ports that the pod declares or its images use, and on which it listens now: "80, 443".
-std::string openPortsOf(const api::Pod& pod, const traffic::Dataplane& dataplane);
+// The TCP ports on which the pod listens now: "80, 443".
+std::string openPortsOf(const api::Pod& pod, const WorldDataplane& dataplane);
 const api::Pod* podOf(const traffic::Endpoint& endpoint, const api::ClusterView& view);
 inline constexpr std::size_t mostEndpointsAsked = 100;
 // Returns a pod behind that port which listens there, and is of another workload than `pod`.

@@ -64,6 +64,7 @@ struct VisitorGroup {
     std::int64_t failures = 0;
     VisitEnd lastWhy = VisitEnd::TimedOut;
     FlowSecond flowing; // The current second; look() moves it into `flows`.
+    std::vector<sim::Duration> timesOfSecond;
     FlowLog flows;
 };
 

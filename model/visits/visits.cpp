@@ -141,6 +141,7 @@ void Visits::end(const Visit& visit, VisitEnd how, sim::Time at) {
     }
     group.flowing.answered += visit.stands;
     group.flows.answered += visit.stands;
+    group.timesOfSecond.push_back(at - visit.began);
     group.latencies.add(at - visit.began, visit.stands);
     state().latencies.add(at - visit.began, visit.stands);
     if (!group.failing || now() < group.lastFailure + calm) return;
@@ -206,6 +207,7 @@ void Visits::tellFailure(VisitorGroup& group, const Visit& visit, VisitEnd how) 
 void Visits::look() {
     for (VisitorGroup& group : state().groups) {
         group.flowing.ended = now();
+        group.flowing.median = medianOf(std::exchange(group.timesOfSecond, {}));
         group.flows.add(std::exchange(group.flowing, {}));
         if (group.wish.perSecond == 0) group.flows = {};
     }

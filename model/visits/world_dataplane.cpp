@@ -137,6 +137,14 @@ bool WorldDataplane::listens(const api::Pod& pod, const traffic::Port& port) con
     return listener(pod, machine, w_.runtime(machine).findFor(pod.meta), port) != nullptr;
 }
 
+std::vector<std::uint16_t> WorldDataplane::portsOfPrograms(const api::Pod& pod) const {
+    const network::MachineId machine = w_.findMachine(pod.nodeName);
+    const node::PodRecord* record =
+        machine.valid() ? w_.runtime(machine).findFor(pod.meta) : nullptr;
+    const shell::Sandbox* inside = record ? w_.runtime(machine).sandboxOf(*record) : nullptr;
+    return inside ? inside->openPorts() : std::vector<std::uint16_t>();
+}
+
 bool WorldDataplane::listensOnLoopback(const api::Pod& pod, const traffic::Port& port) const {
     const network::MachineId machine = w_.findMachine(pod.nodeName);
     return machine.valid() && w_.machine(machine).on &&

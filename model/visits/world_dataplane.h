@@ -21,6 +21,8 @@ public:
     // A pod on a machine that is off counts as listening, because what is sent there is lost on the
     // way.
     bool listens(const api::Pod& pod, const traffic::Port& port) const override;
+    std::vector<std::uint16_t>
+    portsOfPrograms(const api::Pod& pod) const; // Those that are simulated.
     bool listensOnLoopback(const api::Pod& pod, const traffic::Port& port) const;
     // Returns the container that takes the connection, or nullptr. The caller has looked the pod up
     // in the runtime of its machine.

@@ -3379,10 +3379,6 @@
         <translation>Suelta los visitantes sobre un pod o un Service</translation>
     </message>
     <message>
-        <source>Pods never move; they are replaced. Delete this one, and its owner creates another</source>
-        <translation>Los pods nunca se mueven: se sustituyen. Borra este y su dueño creará otro</translation>
-    </message>
-    <message>
         <source>Cut from A to B (Enter)</source>
         <translation>Cortar de A a B (Intro)</translation>
     </message>
@@ -3421,6 +3417,50 @@
     <message>
         <source>Drop it anywhere. The Scheduler picks the workers.</source>
         <translation>Suéltalo donde quieras. El Scheduler elige los workers.</translation>
+    </message>
+    <message>
+        <source>%1 is gone</source>
+        <translation>%1 ya no está</translation>
+    </message>
+    <message>
+        <source>Pods never move. Choose how this one is replaced…</source>
+        <translation>Los pods nunca se mueven. Elige cómo se sustituye este…</translation>
+    </message>
+    <message>
+        <source>Drop it on another worker, on a Service, or in the bin</source>
+        <translation>Suéltalo en otro worker, en un Service o en la papelera</translation>
+    </message>
+    <message>
+        <source>A DaemonSet has a pod on every node that suits it</source>
+        <translation>Un DaemonSet tiene un pod en cada nodo que le sirve</translation>
+    </message>
+    <message>
+        <source>Drop it on a worker to pin its pods there</source>
+        <translation>Suéltalo en un worker para fijar allí sus pods</translation>
+    </message>
+    <message>
+        <source>Pin %1 to %2…</source>
+        <translation>Fijar %1 a %2…</translation>
+    </message>
+    <message>
+        <source>Drop the crown on another member of etcd</source>
+        <translation>Suelta la corona en otro miembro de etcd</translation>
+    </message>
+    <message>
+        <source>%1 leads already</source>
+        <translation>%1 ya es el líder</translation>
+    </message>
+    <message>
+        <source>Make %1 the leader of etcd</source>
+        <translation>Hacer a %1 líder de etcd</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>Borrar</translation>
+    </message>
+    <message>
+        <source>Delete %1</source>
+        <translation>Borrar %1</translation>
     </message>
 </context>
 <context>
@@ -10212,20 +10252,12 @@
         <translation>Añadir</translation>
     </message>
     <message>
-        <source>a machine for pods</source>
-        <translation>una máquina para pods</translation>
-    </message>
-    <message>
         <source>runs your containers</source>
         <translation>ejecuta contenedores</translation>
     </message>
     <message>
         <source>one address for them</source>
         <translation>una dirección para ellos</translation>
-    </message>
-    <message>
-        <source>send requests</source>
-        <translation>envían peticiones</translation>
     </message>
 </context>
 <context>
@@ -10506,6 +10538,22 @@
     <message>
         <source>correct the print layout</source>
         <translation>corregir el diseño de impresión</translation>
+    </message>
+    <message>
+        <source>Time cannot go back to before that action.</source>
+        <translation>No se puede volver a antes de esa acción.</translation>
+    </message>
+    <message>
+        <source>Back at %1, before that action. Do something else, and you will see both.</source>
+        <translation>De vuelta en %1, antes de esa acción. Haz otra cosa, y verás las dos.</translation>
+    </message>
+    <message>
+        <source>not yet</source>
+        <translation>aún no</translation>
+    </message>
+    <message>
+        <source>Nothing</source>
+        <translation>Nada</translation>
     </message>
 </context>
 <context>
@@ -10913,6 +10961,10 @@
     <message>
         <source>only on 127.0.0.1</source>
         <translation>solo en 127.0.0.1</translation>
+    </message>
+    <message>
+        <source>wrong protocol</source>
+        <translation>protocolo erróneo</translation>
     </message>
 </context>
 <context>
@@ -20397,16 +20449,8 @@
         <translation>{node} no responde</translation>
     </message>
     <message>
-        <source>the way to {node} is cut</source>
-        <translation>el camino a {node} está cortado</translation>
-    </message>
-    <message>
         <source>the link of {node} is too slow</source>
         <translation>el enlace de {node} es muy lento</translation>
-    </message>
-    <message>
-        <source>In all, {n} failed.</source>
-        <translation>Visitas fallidas en total: {n}.</translation>
     </message>
     <message>
         <source>{share} % of the visits failed for {span}, until the Service dropped the lost pods: {n} in all.</source>
@@ -20439,6 +20483,14 @@
     <message>
         <source>Reached {n} of {all}</source>
         <translation>Llegó a {n} de {all}</translation>
+    </message>
+    <message>
+        <source>{n} {n|visit|visits} failed while the Service had no Ready pod.</source>
+        <translation>{n} {n|visita falló|visitas fallaron} mientras el Service no tenía pods Ready.</translation>
+    </message>
+    <message>
+        <source>Since your action, {n} failed in all.</source>
+        <translation>Visitas fallidas desde tu acción: {n}.</translation>
     </message>
 </context>
 <context>
@@ -21526,10 +21578,6 @@
         <translation>Definir {name}</translation>
     </message>
     <message>
-        <source>Correct the ConfigMap {name}. It was changed, and no undo of a rollout changes it back.</source>
-        <translation>Corrige el ConfigMap {name}. Se cambió, y deshacer un rollout no lo revierte.</translation>
-    </message>
-    <message>
         <source>Correct the ConfigMap {name}.</source>
         <translation>Corrige el ConfigMap {name}.</translation>
     </message>
@@ -21828,6 +21876,50 @@
     <message>
         <source>{node} is not Ready: {why}.</source>
         <translation>{node} no está Ready: {why}.</translation>
+    </message>
+    <message>
+        <source>The other containers wait for it. Provide what it waits for, or let it end.</source>
+        <translation>Los demás contenedores lo esperan. Proporciona lo que espera, o haz que termine.</translation>
+    </message>
+    <message>
+        <source>The containers of a pod share their ports. Give each its own.</source>
+        <translation>Los contenedores de un pod comparten sus puertos. Da a cada uno el suyo.</translation>
+    </message>
+    <message>
+        <source>Its program does not listen yet. If it starts slowly, wait.</source>
+        <translation>Su programa aún no escucha. Si arranca despacio, espera.</translation>
+    </message>
+    <message>
+        <source>Create the Job anew, with more time.</source>
+        <translation>Crea el Job de nuevo, con más tiempo.</translation>
+    </message>
+    <message>
+        <source>Tolerate that taint, or ask for a worker.</source>
+        <translation>Tolera ese taint, o pide un worker.</translation>
+    </message>
+    <message>
+        <source>It allows one pod for each {key}. Ask for fewer pods, or change that topologyKey.</source>
+        <translation>Permite un pod por cada {key}. Pide menos pods, o cambia ese topologyKey.</translation>
+    </message>
+    <message>
+        <source>it has no TCP port</source>
+        <translation>no tiene ningún puerto TCP</translation>
+    </message>
+    <message>
+        <source>Correct its protocol.</source>
+        <translation>Corrige su protocolo.</translation>
+    </message>
+    <message>
+        <source>it asks for a control plane, which has a taint</source>
+        <translation>pide un control plane, que tiene un taint</translation>
+    </message>
+    <message>
+        <source>its init container does not end</source>
+        <translation>su contenedor init no termina</translation>
+    </message>
+    <message>
+        <source>Correct the ConfigMap {name}. Undoing a rollout leaves it as it is.</source>
+        <translation>Corrige el ConfigMap {name}. Deshacer un rollout lo deja como está.</translation>
     </message>
 </context>
 <context>
@@ -24639,6 +24731,10 @@
         <source>Take it away; Node stays</source>
         <translation>Retirarlo; su Node se queda</translation>
     </message>
+    <message>
+        <source>Repair it</source>
+        <translation>Repararlo</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::FileCommands</name>
@@ -25343,6 +25439,29 @@ GPL-3.0-or-later</translation>
         <source>Deploy an app…</source>
         <translation>Desplegar una app…</translation>
     </message>
+    <message>
+        <source>The new %1 is not drawn here. The Application view shows it.</source>
+        <translation>El nuevo %1 no se dibuja aquí. La vista Aplicación lo muestra.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::OtherWays</name>
+    <message>
+        <source>Explain</source>
+        <translation>Explicar</translation>
+    </message>
+    <message>
+        <source>Try another way</source>
+        <translation>Probar otra forma</translation>
+    </message>
+    <message>
+        <source>Explain every time</source>
+        <translation>Explicar siempre</translation>
+    </message>
+    <message>
+        <source>Compare the two ways</source>
+        <translation>Comparar las dos formas</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::PictureSaver</name>
@@ -25484,6 +25603,29 @@ GPL-3.0-or-later</translation>
     <message>
         <source>remove a marker</source>
         <translation>quitar un marcador</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::PlacingActs</name>
+    <message>
+        <source>Pin its workload to</source>
+        <translation>Fijar su carga a</translation>
+    </message>
+    <message>
+        <source>Pods never move: a node is chosen once. They are replaced.</source>
+        <translation>Los pods nunca se mueven: su nodo se elige una vez. Se sustituyen.</translation>
+    </message>
+    <message>
+        <source>Delete it; nothing replaces it</source>
+        <translation>Borrarlo; nada lo sustituye</translation>
+    </message>
+    <message>
+        <source>Delete it, and let the Scheduler choose</source>
+        <translation>Borrarlo, y que elija el Scheduler</translation>
+    </message>
+    <message>
+        <source>Pin %1 to %2 by nodeSelector; all its pods are replaced</source>
+        <translation>Fijar %1 a %2 con nodeSelector; se sustituyen todos sus pods</translation>
     </message>
 </context>
 <context>
@@ -26800,6 +26942,13 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::app::VisitorsGauge</name>
+    <message>
+        <source>The shop has visitors</source>
+        <translation>La tienda tiene visitantes</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::WhatHappened</name>
     <message>
         <source>What happened</source>
@@ -27431,6 +27580,37 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Hide</source>
         <translation>Ocultar</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::CableTool</name>
+    <message>
+        <source>Drag the plug away from %1</source>
+        <translation>Aleja el enchufe de %1</translation>
+    </message>
+    <message>
+        <source>Pull the cable of %1</source>
+        <translation>Desenchufar el cable de %1</translation>
+    </message>
+    <message>
+        <source>Plug the cable of %1 in</source>
+        <translation>Enchufar el cable de %1</translation>
+    </message>
+    <message>
+        <source>Drag the plug onto %1</source>
+        <translation>Arrastra el enchufe hasta %1</translation>
+    </message>
+    <message>
+        <source>The plug is still in %1. Drag it further away.</source>
+        <translation>El enchufe sigue en %1. Aléjalo más.</translation>
+    </message>
+    <message>
+        <source>The cable is still out. Drag its plug onto %1.</source>
+        <translation>El cable sigue fuera. Arrastra su enchufe hasta %1.</translation>
+    </message>
+    <message>
+        <source>The cable of %1. Drag it out of its socket.</source>
+        <translation>El cable de %1. Arrástralo fuera de su toma.</translation>
     </message>
 </context>
 <context>
@@ -28245,6 +28425,25 @@ GPL-3.0-or-later</translation>
     <message>
         <source>What if %1 is lost?</source>
         <translation>¿Y si se pierde %1?</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::Gauge</name>
+    <message>
+        <source>Open the chart of the visits</source>
+        <translation>Abrir la gráfica de las visitas</translation>
+    </message>
+    <message>
+        <source>%1 answered, response time %2</source>
+        <translation>%1 con respuesta, tiempo de respuesta %2</translation>
+    </message>
+    <message>
+        <source>answered</source>
+        <translation>respondidas</translation>
+    </message>
+    <message>
+        <source>response time</source>
+        <translation>tiempo de respuesta</translation>
     </message>
 </context>
 <context>
@@ -29360,6 +29559,10 @@ GPL-3.0-or-later</translation>
         <source>%1. A click repairs it.</source>
         <translation>%1. Un clic lo repara.</translation>
     </message>
+    <message>
+        <source>%1. Its × repairs it.</source>
+        <translation>%1. Su × lo repara.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::ShellView</name>
@@ -29578,6 +29781,48 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::views::VisitorsBar</name>
+    <message>
+        <source>%1 a second</source>
+        <translation>%1 por segundo</translation>
+    </message>
+    <message>
+        <source>Visitors</source>
+        <translation>Visitantes</translation>
+    </message>
+    <message>
+        <source>Visitors of %1</source>
+        <translation>Visitantes de %1</translation>
+    </message>
+    <message>
+        <source>last minute</source>
+        <translation>último minuto</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>desde %1</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::WaysTable</name>
+    <message>
+        <source>What you did</source>
+        <translation>Qué hiciste</translation>
+    </message>
+    <message>
+        <source>Visits lost</source>
+        <translation>Visitas perdidas</translation>
+    </message>
+    <message>
+        <source>Visits recovered after</source>
+        <translation>Visitas recuperadas tras</translation>
+    </message>
+    <message>
+        <source>Pods recovered after</source>
+        <translation>Pods recuperados tras</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::views::WeakSpotsPage</name>
     <message>
         <source>Rank</source>
@@ -29653,6 +29898,22 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Export this story as panels for a handout</source>
         <translation>Exportar esta historia en viñetas para repartir</translation>
+    </message>
+    <message>
+        <source>Explain</source>
+        <translation>Explicar</translation>
+    </message>
+    <message>
+        <source>Tell the story of this action step by step</source>
+        <translation>Contar la historia de esta acción paso a paso</translation>
+    </message>
+    <message>
+        <source>Try another way</source>
+        <translation>Probar otra forma</translation>
+    </message>
+    <message>
+        <source>Go back to just before this action, and compare what you do instead</source>
+        <translation>Volver a justo antes de esta acción, y comparar lo que hagas en su lugar</translation>
     </message>
 </context>
 <context>

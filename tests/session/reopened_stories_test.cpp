@@ -166,7 +166,7 @@ private Q_SLOTS:
         QCOMPARE(reopened->moment()->frame.caption.rest,
                  original.rest + " That was the result at 09:00.");
         const views::Speaking spanish("es");
-        QVERIFY(reopened->moment()->frame.caption.rest.contains("Fallaron visitas durante"));
+        QVERIFY(reopened->moment()->frame.caption.rest.contains("de las visitas falló durante"));
     }
 
     void aFileSavedAtAnyMomentSaysTheSameOrLess_data() {
@@ -256,7 +256,7 @@ private Q_SLOTS:
 
         const views::Caption caption = player->moment()->frame.caption;
         QCOMPARE(caption.outcome, Outcome::Met);
-        QVERIFY2(caption.rest.contains("visits failed for"), qPrintable(caption.rest));
+        QVERIFY2(caption.rest.contains("Visits failed for"), qPrintable(caption.rest));
     }
 
     void nothingIsDrawnOfAnUnknownPast() {

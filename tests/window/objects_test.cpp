@@ -169,16 +169,15 @@ private Q_SLOTS:
         form->close();
     }
 
-    void thePaletteHasEightEntriesAndAFilterForAll() {
+    void thePaletteHasSixEntriesAndAFilterForAll() {
         const auto shown = [&] {
             QStringList names;
             for (int i = 0; i < list()->count(); ++i)
                 if (!list()->item(i)->isHidden()) names << list()->item(i)->text();
             return names;
         };
-        QCOMPARE(shown(), QStringList({"Add", "Worker", "Deployment", "Service", "Visitors",
-                                       "Break", "Power cut", "Pull the cable", "Split the network",
-                                       "Crash a process"}));
+        QCOMPARE(shown(), QStringList({"Add", "Deployment", "Service", "Break", "Power cut",
+                                       "Slow link", "Split the network", "Crash a process"}));
         stage_.window().findChild<QToolButton*>("more")->click();
         QTest::keyClicks(stage_.window().palette()->findChild<QLineEdit*>(), "etcd mach");
         QCOMPARE(shown(), QStringList{"etcd machine"});
@@ -270,8 +269,7 @@ private Q_SLOTS:
                 QVERIFY(dropItem(entry.item, {3, 3}));
                 QTRY_VERIFY2_WITH_TIMEOUT(nodesOf(kind).size() == before + 1,
                                           qPrintable(entry.item + ": " + caption()), waitMs);
-                QCOMPARE(canvas()->subject(),
-                         views::isWorkload(item) ? Subject::Workloads : Subject::Application);
+                QCOMPARE(canvas()->subject(), Subject::Workloads);
                 ++kinds;
             }
         QCOMPARE(kinds, 19);

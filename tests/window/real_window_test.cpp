@@ -139,7 +139,7 @@ private Q_SLOTS:
         drag(window_->palette()->viewport()->mapToGlobal(item.center()),
              window_->canvas()->viewport()->mapToGlobal(QPoint(40, 300)));
         QTRY_VERIFY_WITH_TIMEOUT(picture().machine("worker-5") != nullptr, waitMs);
-        QCOMPARE(saved().size(), 2); // the shop, and this
+        QCOMPARE(saved().size(), 3); // the shop, its visitors, and this
         QVERIFY(saved().back().contains("worker"));
     }
 

@@ -57,6 +57,8 @@ public:
         std::optional<int> textSize = {};
         // On a display without a window manager nobody else gives the window the focus.
         std::function<void(const QWidget&)> activate = {};
+        bool isLive =
+            false; // As a person gets it: with visitors, and each kind of story told once.
     };
 
     void open() { open(Options()); }
@@ -66,6 +68,8 @@ public:
         preferences_ = std::make_unique<app::Preferences>();
         preferences_->setLanguage(options.language);
         preferences_->setTheme(options.theme);
+        preferences_->setShopHasVisitors(options.isLive);
+        preferences_->setExplainsEveryTime(!options.isLive);
         if (options.motion) preferences_->setMotion(*options.motion);
         if (options.textSize) preferences_->setTextSize(*options.textSize);
         window_ = std::make_unique<app::MainWindow>(*preferences_, QString());

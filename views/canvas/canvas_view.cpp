@@ -12,8 +12,10 @@
 #include "views/canvas/overlay.h"
 #include "views/canvas/part_places.h"
 #include "views/canvas/shown_drawing.h"
+#include "views/canvas/tools/cable_tool.h"
 #include "views/canvas/tools/card_mover.h"
 #include "views/canvas/tools/cut_tool.h"
+#include "views/canvas/tools/fault_slider.h"
 #include "views/canvas/tools/power_tool.h"
 #include "views/canvas/tools/select_tool.h"
 #include "views/canvas/tools/zoom_tool.h"
@@ -46,6 +48,8 @@ CanvasView::CanvasView(QWidget* parent, bool editsObjects)
     selector_ = new SelectTool(*this);
     cards_ = new CardMover(*this, *selector_);
     new PowerTool(*this);
+    new CableTool(*this);
+    new FaultSlider(*this);
     edits_ = new BoardEdits(*this);
     zoom_ = new ZoomTool(*this, *edits_);
     cuts_ = new CutTool(*this);

@@ -161,6 +161,7 @@ Q_SIGNALS:
                  const QPointF& scenePoint, bool pinned);
     void cardsMoved(const maqueta::views::CardMoves& moves); // one edit
     void healWanted(int fault);                              // index into Picture::faults
+    void amountChosen(int fault, qint64 amount);
     void cutWanted(const QStringList& sideA, const QStringList& sideB, bool oneWay);
     void renameWanted(const maqueta::views::Part& part); // none = the branch that is shown
     void editWanted(const maqueta::cluster::EditObjects& act);

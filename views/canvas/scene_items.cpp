@@ -4,6 +4,7 @@
 #include "views/canvas/application/board_items.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/fleet/tile_sheet.h"
+#include "views/canvas/items/network_items.h"
 #include "views/canvas/notes/note_item.h"
 #include "views/canvas/object_ids.h"
 #include "views/canvas/view_items.h"
@@ -111,7 +112,11 @@ Part SceneItems::partAt(QPointF at) const {
     const Item* best = nullptr;
     for (const Item& item : all_)
         if (item.part && (!best || item.level >= best->level) && isHit(item, at)) best = &item;
-    return best ? best->part : Part();
+    if (best) return best->part;
+
+    // A cable stands for its machine, with its menu and the faults that it takes.
+    const QString machine = machineOfCableAt(scene, at);
+    return machine.isEmpty() ? Part() : Part{.kind = Part::Kind::Machine, .machine = machine};
 }
 
 QString SceneItems::powerSwitchAt(QPointF at) const {

@@ -14,6 +14,8 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
     , title_(newNamed<QLabel>("heading", this))
     , close_(newButton("cross", this))
     , list_(newNamed<QListWidget>("story", this))
+    , explain_(newButton("explain", this))
+    , anotherWay_(newButton("anotherWay", this))
     , storyboard_(newButton("storyboard", this)) {
     setObjectName("whatHappenedCard");
     QSizePolicy room(QSizePolicy::Ignored, QSizePolicy::Expanding);
@@ -31,7 +33,12 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
     list_->viewport()->installEventFilter(this);
 
     auto* head = newRow(nullptr, {5, 0, 0, 1}, 4, {{title_, 1}, close_});
-    newColumn(this, {3, 4, 3, 3}, 0, {head, {list_, 1}, storyboard_});
+    newColumn(this, {3, 4, 3, 3}, 0,
+              {head, {list_, 1}, anotherWay_, newRow({explain_, storyboard_}, 0)});
+    for (QToolButton* button : {explain_, anotherWay_, storyboard_})
+        button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    connect(explain_, &QToolButton::clicked, this, &WhatHappenedCard::explanationWanted);
+    connect(anotherWay_, &QToolButton::clicked, this, &WhatHappenedCard::anotherWayWanted);
     connect(storyboard_, &QToolButton::clicked, this, &WhatHappenedCard::storyboardWanted);
     connect(list_, &QListWidget::currentRowChanged, this, &WhatHappenedCard::rowWanted);
     connect(list_, &QListWidget::itemClicked, this,
@@ -51,7 +58,7 @@ void WhatHappenedCard::setRows(const QVector<StoryRow>& rows, int current, bool 
 
     rows_ = rows;
     current_ = current;
-    storyboard_->setVisible(offersStoryboard);
+    for (QToolButton* button : {explain_, storyboard_}) button->setVisible(offersStoryboard);
     fill();
     // A verdict that changes must not take the list from under the pointer.
     if (moves || !list_->underMouse()) scrollToCurrent();
@@ -116,6 +123,11 @@ void WhatHappenedCard::fill() {
     title_->setText(accessibleName());
     list_->setAccessibleName(accessibleName());
     close_->setAccessibleName(tr("Close"));
+    explain_->setText(tr("Explain"));
+    explain_->setToolTip(tr("Tell the story of this action step by step"));
+    anotherWay_->setText(tr("Try another way"));
+    anotherWay_->setToolTip(
+        tr("Go back to just before this action, and compare what you do instead"));
     storyboard_->setText(tr("Storyboard…"));
     storyboard_->setToolTip(tr("Export this story as panels for a handout"));
 

@@ -28,6 +28,9 @@ Q_SIGNALS:
     void foldWanted(int row);
     void closeWanted();
     void storyboardWanted();
+    // Both are about the current row.
+    void explanationWanted();
+    void anotherWayWanted();
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -41,7 +44,7 @@ private:
     QLabel* title_;
     QToolButton* close_;
     QListWidget* list_;
-    QToolButton* storyboard_;
+    QToolButton *explain_, *anotherWay_, *storyboard_;
     QVector<StoryRow> rows_;
     int current_ = 0;
     bool telling_ = false;

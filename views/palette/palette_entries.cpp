@@ -186,16 +186,14 @@ std::vector<PaletteGroup> shortPaletteGroups(bool withControlPlane) {
     std::vector<PaletteGroup> groups{
         {paletteText(QT_TRANSLATE_NOOP("Palette", "Add")),
          false,
-         {entry(u"worker", QT_TRANSLATE_NOOP("Palette", "a machine for pods")),
-          entry(u"deployment", QT_TRANSLATE_NOOP("Palette", "runs your containers")),
-          entry(u"service", QT_TRANSLATE_NOOP("Palette", "one address for them")),
-          entry(u"visitors", QT_TRANSLATE_NOOP("Palette", "send requests"))}},
+         {entry(u"deployment", QT_TRANSLATE_NOOP("Palette", "runs your containers")),
+          entry(u"service", QT_TRANSLATE_NOOP("Palette", "one address for them"))}},
         {paletteText(QT_TRANSLATE_NOOP("Palette", "Break")),
          false,
-         {entry(u"power-cut"), entry(u"cable"), entry(u"partition"), entry(u"crash")}}};
+         {entry(u"power-cut"), entry(u"fault:latency"), entry(u"partition"), entry(u"crash")}}};
 
     std::vector<PaletteEntry>& added = groups.front().entries;
-    if (withControlPlane) added.insert(added.begin(), entry(u"control-plane"));
+    if (withControlPlane) added.insert(added.begin(), {entry(u"control-plane"), entry(u"worker")});
     return groups;
 }
 

@@ -75,6 +75,7 @@ Reply Actions::actTogether(std::vector<cluster::Intervention> acts, const Displa
         if (history_.act(std::move(acts[i])))
             edits_.joinAct(journal.pathAct(journal.pathLength() - 1)->number);
     if (acts.size() > 1) playhead_.rebuildFilmAfter(playhead_.movie_);
+    if (std::exchange(playhead_.playsAfterAction_, false)) playhead_.play();
     playhead_.runOneBeatWhenPaused();
     return told;
 }
@@ -121,9 +122,10 @@ base::Status Actions::perform(cluster::Intervention what, const Displayed& seen,
     if (std::holds_alternative<cluster::SendRequest>(what)) moments_.showRequests();
     const std::uint32_t branch = history_.journal().current();
     std::optional<Lookahead::BranchFilm> old;
-    if (history_.journal().forksAt(seen.at)) old = lookahead_.branchFilm();
+    const bool forks = history_.journal().forksAt(seen.at) || playhead_.hasWatchedFuture();
+    if (forks) old = lookahead_.branchFilm();
     lookahead_.keepWorldBeforeAction(history_.world());
-    if (base::Status status = history_.act(std::move(what)); !status) {
+    if (base::Status status = history_.act(std::move(what), forks); !status) {
         playhead_.movie_ = seen.movie;
         return status;
     }
@@ -154,7 +156,8 @@ Reply Actions::edit(cluster::EditObjects what, bool isBuiltIn) {
         return Reply::refusal(status.error());
     edits_.attach(editor_.changeCanvas(afterRenaming(editor_.document(), what)));
     awaitedEdits_.await(history_, std::move(what));
-    if (playhead_.pausedByUndo_) playhead_.play();
+    if (std::exchange(playhead_.playsAfterAction_, false) || playhead_.pausedByUndo_)
+        playhead_.play();
     playhead_.waitsForEdit_ = !goToAnswer(edits_.done().back().act);
     return told;
 }

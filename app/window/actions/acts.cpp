@@ -38,7 +38,7 @@ void Acts::fillMenu(QMenu& menu, const Part& part, QPoint at) {
     // What the canvas offers matters most on an arrow and on a problem.
     const bool line = part.kind == Edge || part.kind == Problem;
     if (line) workspace_.canvas->fillMenu(menu, part);
-    if (!part || part.kind == Network || part.kind == Tray || part.kind == Fault)
+    if (!part || part.kind == Network || part.kind == Tray)
         workspace_.registry->fill(menu, "background");
     for (Feature* feature : workspace_.features) feature->fillPartMenu(menu, part, at);
     ActFeature::sign(menu);

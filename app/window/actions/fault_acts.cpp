@@ -3,6 +3,7 @@
 #include "app/window/dialogs/popover.h"
 #include "app/window/frame/view_commands.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/items/fault_items.h"
 #include "views/canvas/words.h"
 #include "views/chrome/chrome.h"
 #include "views/chrome/widgets.h"
@@ -20,6 +21,18 @@ QString faultName(cluster::FaultKind kind) {
 
 QString unitOf(std::string_view unit) {
     return unit == "percent" ? QStringLiteral("%") : views::toQString(unit);
+}
+
+std::optional<cluster::InjectFault> withAmount(const cluster::Picture& now, std::size_t index,
+                                               std::int64_t amount) {
+    const auto* heal = index < now.faults.size()
+                           ? std::get_if<cluster::HealFault>(&now.faults[index].heal)
+                           : nullptr;
+    if (!heal || cluster::info(heal->fault.kind).unit.empty()) return {};
+
+    cluster::InjectFault changed{heal->fault};
+    changed.fault.amount = amount;
+    return changed;
 }
 
 QComboBox* newLinkChoice(const char* name, QWidget* form) {
@@ -54,6 +67,11 @@ void selectTextOrRow(QComboBox& box, const QString& text, int defaultRow) {
 
 FaultActs::FaultActs(Workspace& workspace) : ActFeature(workspace) {
     connect(workspace.canvas, &views::CanvasView::healWanted, this, &FaultActs::heal);
+    connect(workspace.canvas, &views::CanvasView::amountChosen, this,
+            [this](int fault, qint64 amount) {
+                if (auto changed = withAmount(*picture(), std::size_t(fault), amount))
+                    act(*changed);
+            });
     connect(workspace.canvas, &views::CanvasView::cutWanted, this, &FaultActs::cutNetwork);
 }
 
@@ -83,6 +101,23 @@ std::vector<Action> FaultActs::actions() {
 void FaultActs::fillPartMenu(QMenu& menu, const Part& part, QPoint at) {
     if (part.kind == Part::Kind::Machine) fillMachineMenu(menu, part, at);
     if (part.kind == Part::Kind::Process) fillProcessMenu(menu, part);
+    if (part.kind == Part::Kind::Fault) fillLabelMenu(menu, part);
+}
+
+void FaultActs::fillLabelMenu(QMenu& menu, const Part& part) {
+    const auto now = picture();
+    if (part.fault >= now->faults.size()) return;
+
+    const cluster::FaultPicture& fault = now->faults[part.fault];
+    addAct(menu, hands(tr("Repair it"), fault.heal), fault.heal);
+    if (!withAmount(*now, part.fault, 0)) return;
+
+    QMenu* amounts = menu.addMenu(hands(tr("How much")));
+    const views::AmountScale scale = views::scaleOf(*fault.kind);
+    for (int stop = 0; stop <= scale.last(); ++stop)
+        if (const std::int64_t amount = scale.amountAt(stop); amount != fault.amount)
+            addAct(*amounts, views::amountText(*fault.kind, amount),
+                   *withAmount(*now, part.fault, amount));
 }
 
 void FaultActs::fillMachineMenu(QMenu& menu, const Part& part, QPoint at) {

@@ -17,6 +17,7 @@ public:
 
 private:
     void fillMachineMenu(QMenu& menu, const Part& part, QPoint at);
+    void fillLabelMenu(QMenu& menu, const Part& part);
     void fillProcessMenu(QMenu& menu, const Part& part);
     // An entry for each fault that sits at such a place.
     void fillFaults(QMenu& menu, cluster::FaultPlace place, const cluster::Fault& where);

@@ -29,7 +29,7 @@ std::vector<Action> MenuTable::rows() {
         menu("new", tr("New"),
              "newShop newBlog newEmpty newMinikube newCourse - newNoWorkers newTwoStacked "
              "newTwoExternal "
-             "powerOn - version"),
+             "powerOn - version shopHasVisitors"),
         menu("version", tr("Kubernetes version"), "versions"),
         menu("powerOn", tr("From power-on"), "newUsual newSmall newLarge newWide newExternalEtcd"),
         menu("copyIn", tr("Copy in"), "copyFolderIn copyFilesIn"),
@@ -57,7 +57,7 @@ std::vector<Action> MenuTable::rows() {
         menu("time", tr("Time"),
              "play nextBeat previousBeat nextEvent previousEvent skipWait toBeginning toNewest "
              "slower "
-             "faster - runUntil branches lanes"),
+             "faster - explain explainEveryTime tryAnotherWay - runUntil branches lanes"),
         menu("runUntil", tr("Run until"), "goals"),
         menu("branches", tr("Branches"), "branchList"),
         menu("lanes", tr("Timeline"), "oneLane fiveLanes - wholeRun"),

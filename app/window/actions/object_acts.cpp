@@ -138,7 +138,10 @@ void ObjectActs::create(std::string_view kind, const Part& target, const QString
     application::Wire made = views::wireOfDrop(kind, target, *now, *objects);
     if (!made) return refuse(views::sentenceText(made.says));
     if (!node.isEmpty()) pinToNode(made.act.edits.front().after, node.toStdString());
-    editInSight(kind, made.act);
+    edit(made.act);
+    if (!workspace_.view->draws(std::string(kind)))
+        notify(tr("The new %1 is not drawn here. The Application view shows it.")
+                   .arg(views::toQString(kind)));
 }
 
 void ObjectActs::editInSight(std::string_view kind, const cluster::EditObjects& what) {

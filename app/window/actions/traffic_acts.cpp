@@ -60,7 +60,8 @@ bool TrafficActs::use(const Drop& drop) {
     const views::ObjectReference& target = drop.target.object;
     if (std::holds_alternative<views::NewVisitors>(drop.item))
         askVisitors(views::doorOfVisitors(drop.target, *picture()), drop.at);
-    else if (const auto* pod = std::get_if<views::AskingPod>(&drop.item))
+    else if (const auto* pod = std::get_if<views::DraggedPod>(&drop.item);
+             pod && target.is(api::Kind::Service))
         request(views::objectPart({"Pod", pod->ns, pod->name}), target.ns.toStdString(),
                 target.name.toStdString());
     else

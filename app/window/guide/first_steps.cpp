@@ -81,6 +81,7 @@ void FirstSteps::perform(int step) {
     const bool hasSnapshot = !moment->frame.picture->snapshots.empty();
     const std::array ids{"addWorker", "deployApp", "failover",
                          hasSnapshot ? "restore" : "takeSnapshot", "export"};
+    session().change(&Playhead::explainNextAction);
     workspace_.registry->action(ids.at(std::size_t(step)))->trigger();
 }
 

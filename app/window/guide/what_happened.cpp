@@ -34,6 +34,10 @@ WhatHappened::WhatHappened(Workspace& workspace)
     connect(card_, &views::WhatHappenedCard::closeWanted, this, [this] { setOpen(false); });
     connect(card_, &views::WhatHappenedCard::storyboardWanted, this,
             [this] { workspace_.pictures->exportPicture(true); });
+    connect(card_, &views::WhatHappenedCard::explanationWanted, this,
+            [this] { workspace_.registry->action("explain")->trigger(); });
+    connect(card_, &views::WhatHappenedCard::anotherWayWanted, this,
+            [this] { workspace_.registry->action("tryAnotherWay")->trigger(); });
     connect(card_, &views::WhatHappenedCard::rowWanted, this, &WhatHappened::goTo);
     connect(card_, &views::WhatHappenedCard::foldWanted, this, &WhatHappened::fold);
 }
@@ -90,6 +94,7 @@ void WhatHappened::setMoment(const Moment& moment) {
     // The answer to a what-if stands in the caption and in its own panel.
     const bool showsAnswer = moment.whatIf && moment.whatIf->speaks && moment.whatIf->afterwards;
     card_->setVisible(open_ && !listed_.empty() && !showsAnswer);
+    chosen_ = listed_.empty() ? nullptr : listed_.back().story;
     if (!card_->isHidden()) showRows(moment);
 }
 
@@ -130,7 +135,7 @@ void WhatHappened::showRows(const Moment& moment) {
     int current = -1;
     for (int i = 0; i < std::ssize(listed_); ++i) {
         const auto& itsSteps = listed_[std::size_t(i)].story->steps;
-        if (i == chosen) current = int(rows.size());
+        if (i == chosen) current = int(rows.size()), chosen_ = listed_[std::size_t(i)].story;
         rows.append(rowOf(i, moment));
         if (!itsSteps.empty()) rows.last().steps = i == chosen && unfolds ? Unfolded : Folded;
         if (rows.last().steps != Unfolded) continue;

@@ -15,6 +15,7 @@ public:
     std::vector<Action> actions() override;
     void setMoment(const Moment& moment) override;
     void retranslate() override { visited_.reset(); }
+    const std::shared_ptr<const story::Story>& chosen() const { return chosen_; } // It may be null.
 
 private:
     void setOpen(bool open);
@@ -26,7 +27,8 @@ private:
     views::WhatHappenedCard* card_;
     bool open_;
     std::vector<JudgedAction> listed_;
-    double listedAt_ = 0; // in movie time
+    std::shared_ptr<const story::Story> chosen_; // That of the current row.
+    double listedAt_ = 0;                        // in movie time
     // The action whose row the person has gone back to. Later actions stay in the list.
     std::optional<int> visited_;
     // The action that the person has unfolded, or -1 after folding it. The next action ends that.

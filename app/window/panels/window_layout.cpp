@@ -144,6 +144,12 @@ void WindowLayout::addBar(QWidget* bar) {
     bars_.append(bar);
 }
 
+void WindowLayout::addTopBar(QWidget* bar) {
+    bar->hide();
+    rows_->insertWidget(0, bar);
+    bars_.prepend(bar);
+}
+
 void WindowLayout::addPage(QWidget* page) {
     page->setParent(centre_);
     page->hide();

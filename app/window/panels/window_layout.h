@@ -37,6 +37,7 @@ public:
     void addCard(QWidget* card);         // Below the palette.
     void addBottomPanel(QWidget* panel); // Below everything, in place of the timeline.
     void addBar(QWidget* bar);           // Above the caption.
+    void addTopBar(QWidget* bar);        // Above the diagram.
     // A page replaces everything else, and keeps plain keys from the window's actions. The layout
     // hides it when another page is shown, and in showBoard().
     void addPage(QWidget* page);

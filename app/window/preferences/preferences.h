@@ -49,6 +49,11 @@ public:
     void setLanguage(const QString& language);
     // Puts the language's translation in, at once.
     void applyLanguage();
+    bool shopHasVisitors() const { return settings_.value("shopHasVisitors", true).toBool(); }
+    void setShopHasVisitors(bool has) { settings_.setValue("shopHasVisitors", has); }
+    // Otherwise a kind of story is told step by step only once.
+    bool explainsEveryTime() const { return settings_.value("explainEveryTime").toBool(); }
+    void setExplainsEveryTime(bool explains) { settings_.setValue("explainEveryTime", explains); }
     QStringList recentFiles() const;
     void addRecentFile(const QString& path);
     // For going back in time, in MiB: between leastBudget and mostBudget.

@@ -44,6 +44,11 @@ public:
                          "IfNotPresent");
         case Cause::Root: return ofRoot();
         case Cause::Ends: return ofEnd();
+        case Cause::InitRuns:
+            quoteLog(endOfLog());
+            return in_.blame(pointer_ + commandField(),
+                             {MAQUETA_TEXT("Trouble", "The other containers wait for it. Provide "
+                                                      "what it waits for, or let it end.")});
         case Cause::Command: return ofCommand();
         case Cause::OutOfMemory: return ofMemory();
         case Cause::Crash: return ofCrash();
@@ -82,8 +87,9 @@ private:
             place_.sandbox ? place_.sandbox->container(container_.name) : nullptr;
         if (!state) return {};
 
-        const shell::Log& log =
-            state->running ? state->previous : place_.sandbox->session(container_.name)->output;
+        const shell::Log& log = state->running && !in_.out.cause.has(Cause::InitRuns)
+                                    ? state->previous
+                                    : place_.sandbox->session(container_.name)->output;
         std::string text;
         for (const shell::Printed& each : log.since(log.end() - std::min(log.end(), longest)))
             text += each.bytes;
@@ -194,14 +200,13 @@ private:
                 continue;
 
             const api::ObjectId id{"ConfigMap", pod_.meta.ns.str(), volume->configMap.name.str()};
-            const store::KeyValue* stored =
-                in_.view.table().find(api::keyOf(api::Kind::ConfigMap, id.ns, id.name));
-            const bool wasChanged = stored && stored->version > 1;
+            const bool wasUpdated = in_.view.get(in_.out.object)->meta.generation > 1;
             in_.out.field = {id, "/data"};
             in_.out.advice = {
-                wasChanged
-                    ? MAQUETA_TEXT("Trouble", "Correct the ConfigMap {name}. It was changed, and "
-                                              "no undo of a rollout changes it back.")
+                wasUpdated
+                    ? MAQUETA_TEXT(
+                          "Trouble",
+                          "Correct the ConfigMap {name}. Undoing a rollout leaves it as it is.")
                     : MAQUETA_TEXT("Trouble", "Correct the ConfigMap {name}."),
                 {{"name", id.name}}};
             return true;
@@ -220,6 +225,13 @@ private:
                           "It has to write files. Give it a volume for them, or let it write.")});
             return offer({MAQUETA_TEXT("Trouble", "Let it write")}, field, false);
         }
+
+        if (pod_.spec->containers.size() > 1 &&
+            base::contains(base::lowerCase(log), "address already in use"))
+            return in_.blame(
+                pointer_,
+                {MAQUETA_TEXT("Trouble",
+                              "The containers of a pod share their ports. Give each its own.")});
 
         const bool isOtherUser = rest_.runAs.user || api::readRest(*pod_.spec).runAs.user;
         if (isOtherUser && base::contains(log, "Permission denied"))
@@ -301,7 +313,10 @@ private:
                                     "Its program has no page {path}. Correct the probe's path."),
                        {{"path", probe.httpGet->path.str()}}});
             offerValue(way + "/path", "/", "/");
-        } else if (field != "/readinessProbe" && base::contains(failure, "connection refused")) {
+        } else if (field == "/readinessProbe" && base::contains(failure, "connection refused")) {
+            in_.out.advice = {MAQUETA_TEXT(
+                "Trouble", "Its program does not listen yet. If it starts slowly, wait.")};
+        } else if (base::contains(failure, "connection refused")) {
             in_.blame(pointer_ + field + "/initialDelaySeconds",
                       {MAQUETA_TEXT("Trouble",
                                     "It is ended before it listens. Give it more time to start.")});

@@ -62,6 +62,10 @@ void diagnoseRefusal(const WorkloadCase& in) {
     if (trouble.has(Cause::QuotaNeeds) || trouble.has(Cause::AutoscalerNeeds))
         return diagnoseMissingResources(in);
 
+    if (trouble.word == "DeadlineExceeded") {
+        in.out.field = {in.out.object, "/spec/activeDeadlineSeconds"};
+        in.out.advice = {MAQUETA_TEXT("Trouble", "Create the Job anew, with more time.")};
+    }
     if (trouble.has(Cause::PodSecurity))
         in.blame("/containers/0/securityContext",
                  {MAQUETA_TEXT("Trouble",
@@ -152,8 +156,8 @@ void diagnoseWorkload(const World& world, const api::ClusterView& view, const Wo
     const auto* pod = api::objectCast<api::Pod>(object);
     const WorkloadCase in{world, view, picture, pod ? *pod->spec : *api::templateOf(*object).spec,
                           out};
-    const bool isOfPods =
-        out.cause.word != "FailedCreate" && !out.cause.has(Cause::AutoscalerNeeds);
+    const bool isOfPods = !base::isAmong(out.cause.word, {"FailedCreate", "DeadlineExceeded"}) &&
+                          !out.cause.has(Cause::AutoscalerNeeds);
     const PodPicture* troubled =
         isOfPods ? troubledPodAmong(picture, pods, !workload || !workload->lasts()) : nullptr;
 
@@ -171,8 +175,9 @@ PodsByWorkload suspectsIn(const Picture& picture) {
     const auto table = podTableOf(picture);
     for (const std::uint32_t index : table->unwell()) {
         const PodPicture& pod = picture.pods[index];
-        // That the cluster's own pods are lost with their node is no news.
-        const bool mayFail = pod.look == PodLook::Unknown ? !pod.system : bool(pod.trouble);
+        // That a node's own system pods are lost with it is no news.
+        const bool isOfNode = pod.system && pod.workloadKind != "Deployment";
+        const bool mayFail = pod.look == PodLook::Unknown ? !isOfNode : bool(pod.trouble);
         if (mayFail && (suspects.size() < mostDiagnoses || suspects.contains(pod.workloadKey())))
             suspects[pod.workloadKey()].push_back(index);
     }

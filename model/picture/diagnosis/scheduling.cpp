@@ -1,6 +1,7 @@
 // The remedy for each filter of the Scheduler that keeps a pod off all nodes.
 #include "api/kinds/pod_rest.h"
 #include "api/kinds/volumes.h"
+#include "api/names.h"
 #include "api/selectors/matching.h"
 #include "base/strings.h"
 #include "picture/diagnosis/diagnosis_maker.h"
@@ -45,6 +46,10 @@ public:
                           {MAQUETA_TEXT("Trouble", "Correct its schedulerName.")});
         if (has(Cause::Gate))
             return remove("/schedulingGates", {MAQUETA_TEXT("Trouble", "Remove the gate.")});
+        if (has(Cause::ControlPlane)) {
+            in_.out.advice = {MAQUETA_TEXT("Trouble", "Tolerate that taint, or ask for a worker.")};
+            return tolerate(std::string(api::names::labelControlPlane));
+        }
         if (has(Cause::NoClaim) || has(Cause::NoVolume)) return ofClaim();
 
         const auto isWorker = [](const MachinePicture& node) {
@@ -363,6 +368,13 @@ private:
                                "A node gives that port to one pod. Use a Service instead.")});
     }
 
+    // Empty unless its anti-affinity keeps pods further apart than on different nodes.
+    std::string keyOfWiderSpread() const {
+        for (const auto& term : api::readRest(*pod_.spec).podAntiAffinity.required)
+            if (term.topologyKey != api::names::labelHostname) return term.topologyKey.str();
+        return {};
+    }
+
     void ofOtherPods() const {
         if (has(Cause::Affinity))
             return remove(
@@ -382,6 +394,11 @@ private:
             in_.out.changes = {{in_.out.field, 1}};
         } else if (has(Cause::HostPort) && !pod_.spec->hostNetwork) {
             dropHostPorts();
+        } else if (has(Cause::AntiAffinity) && !keyOfWiderSpread().empty()) {
+            in_.blame("/affinity/podAntiAffinity",
+                      {MAQUETA_TEXT("Trouble", "It allows one pod for each {key}. Ask for fewer "
+                                               "pods, or change that topologyKey."),
+                       {{"key", keyOfWiderSpread()}}});
         } else if (api::hasRequiredNodeAffinity(*pod_.spec)) {
             in_.out.advice = {MAQUETA_TEXT("Trouble", "Only certain nodes may take this pod.")};
         } else {

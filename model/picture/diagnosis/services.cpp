@@ -5,6 +5,7 @@
 #include "api/view/workloads.h"
 #include "base/strings.h"
 #include "cluster/world.h"
+#include "images/catalogue.h"
 #include "picture/diagnosis/diagnosis_maker.h"
 #include "visits/request_facts.h"
 
@@ -33,7 +34,7 @@ public:
         if (service_.ready == 0 || rule_.headless()) return {};
 
         for (std::size_t i = 0; i < rule_.ports.size(); ++i)
-            if (auto found = rule_.ports[i].protocol == "TCP" ? ofPort(i) : std::nullopt)
+            if (auto found = rule_.ports[i].protocol == "TCP" ? ofPort(i) : ofProtocol(i))
                 return found;
         return {};
     }
@@ -55,6 +56,32 @@ private:
                          {{"selector", service_.selector}}},
             .field = {id_, "/spec/selector"},
             .advice = {MAQUETA_TEXT("Trouble", "Correct the selector, or start such a pod.")}};
+    }
+
+    // One port may be listed for both protocols.
+    std::optional<Diagnosis> ofProtocol(std::size_t index) const {
+        const traffic::ServicePort& port = rule_.ports[index];
+        if (rule_.ports.size() > 1 || port.backends.empty()) return {};
+
+        const traffic::Backend& first = port.backends.front();
+        const api::Pod* pod = podOf(rule_.endpoints[first.endpoint], view_);
+        const bool speaksOnlyTcp =
+            pod && images::configOf(pod->spec->containers.front().image).port == first.port &&
+            !dataplane_.listens(*pod, {first.port, port.protocol}) &&
+            dataplane_.listens(*pod, tcpPort(first.port));
+        if (!speaksOnlyTcp) return {};
+
+        const Field field{id_, "/spec/ports/0/protocol"};
+        return Diagnosis{.object = id_,
+                         .cause = {connectionRefused,
+                                   {MAQUETA_TEXT("Trouble", "it has no TCP port")},
+                                   {Cause::Protocol}},
+                         .evidence = {MAQUETA_TEXT("Trouble", "Its pods listen on {ports}."),
+                                      {{"ports", std::to_string(first.port) + "/TCP"}}},
+                         .field = field,
+                         .advice = {MAQUETA_TEXT("Trouble", "Correct its protocol.")},
+                         .label = {MAQUETA_TEXT("Trouble", "Use {value}"), {{"value", "TCP"}}},
+                         .changes = {{field, "TCP"}}};
     }
 
     // The pods of one workload are alike, so one of them stands for all.

@@ -1,6 +1,7 @@
 #include "picture/words/pod_trouble.h"
 
 #include "api/kinds/pod_rest.h"
+#include "api/names.h"
 #include "api/printing/pod_row.h"
 #include "api/selectors/matching.h"
 #include "api/view/cluster_view.h"
@@ -24,6 +25,7 @@ using StateType = api::ContainerState::Type;
 
 // A volume is made and attached within this time when all goes well.
 constexpr sim::Duration volumePatience = sim::seconds(15);
+constexpr sim::Duration initPatience = sim::minutes(2);
 
 Trouble troubleFor(Cause cause, const char* plain, base::SentenceFields fields = {}) {
     return {{}, {plain, std::move(fields)}, {cause}};
@@ -152,9 +154,21 @@ base::Sentence plainVerdict(std::string_view reason, std::string_view message) {
 }
 
 // The scheduler's message names neither the class nor the label that somebody may have misspelt.
-Trouble withMistakeNamed(Trouble refusal, const api::Pod& pod, const base::Sentence& missing) {
+Trouble withMistakeNamed(Trouble refusal, const store::Root& root, const api::Pod& pod,
+                         const base::Sentence& missing) {
     const bool lacksOnlyLabels = refusal.causes == std::vector{Cause::Labels};
     if (refusal.causes == std::vector{Cause::NoVolume} && !missing.empty()) refusal.plain = missing;
+
+    // Control planes are left out of the refusal, but this pod may ask for one.
+    const auto isAskedFor = [&](const api::Node* node) {
+        return node->meta.labels.contains(api::names::labelControlPlane) &&
+               api::matchesRequiredNodeAffinity(*pod.spec, *node) &&
+               api::untoleratedTaint(*node, *pod.spec);
+    };
+    if (lacksOnlyLabels && std::ranges::any_of(api::ClusterView(root).all<api::Node>(), isAskedFor))
+        return {refusal.word,
+                {MAQUETA_TEXT("Trouble", "it asks for a control plane, which has a taint")},
+                {Cause::ControlPlane}};
     if (!lacksOnlyLabels || pod.spec->nodeSelector.empty() || pod.spec->nodeAffinity->required)
         return refusal;
 
@@ -229,9 +243,9 @@ TimedTrouble troubleWithoutNode(const store::Root& root, const api::Pod& pod,
     const bool usual = base::contains(known.message, "unbound immediate") ||
                        base::contains(known.message, "ephemeral volume controller");
     const std::string message = anyNodeIsCordoned ? known.message : withoutCordons(known.message);
-    return {
-        withMistakeNamed(plainRefusal(withTaintsNamed(message, root, pod), known), pod, missing),
-        usual ? late : sim::Time{}};
+    return {withMistakeNamed(plainRefusal(withTaintsNamed(message, root, pod), known), root, pod,
+                             missing),
+            usual ? late : sim::Time{}};
 }
 
 TimedTrouble troubleOfVolumes(const api::Pod& pod, const base::Sentence& missing) {
@@ -309,6 +323,11 @@ TimedTrouble troubleOfContainers(const PodEvidence& evidence, const api::Pod& po
             TimedTrouble found;
             if (down)
                 found.trouble = plainFailure(evidence, pod, *c, status);
+            else if (init && c->restartPolicy != "Always" &&
+                     status.state.type == StateType::Running)
+                found = {troubleFor(Cause::InitRuns,
+                                    MAQUETA_TEXT("Trouble", "its init container does not end")),
+                         status.state.startedAt.value_or(pod.meta.creationTime) + initPatience};
             else if (status.state.type == StateType::Running && mild.trouble.empty())
                 found = troubleOfRunning(evidence, pod, *c, status);
             if (found.trouble.plain.empty()) continue;

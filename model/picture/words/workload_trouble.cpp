@@ -75,6 +75,19 @@ Trouble troubleIn(const Complaint& complaint, const Trouble& ofPod) {
     return {word, {MAQUETA_TEXT("Reasons", "no new pod became Ready before its deadline")}};
 }
 
+// A CronJob keeps the pods of earlier runs, and only the newest tells.
+bool lastRunFailed(const Picture& picture, const WorkloadPicture& of) {
+    if (!runsOnSchedule(of.kind)) return false;
+
+    const PodPicture* last = nullptr;
+    for (const std::uint32_t index : podsOfWorkload(picture, of.kindName(), of.ns, of.name))
+        if (const PodPicture& pod = picture.pods[index];
+            base::isAmong(pod.phase, {"Failed", "Succeeded"}) &&
+            (!last || pod.created > last->created))
+            last = &pod;
+    return last && last->phase == "Failed";
+}
+
 // A StatefulSet makes no pod while the record of its name is left, so that pod is its problem.
 Trouble troubleOfHeldOrdinal(const Picture& picture, const WorkloadPicture& of, PodIndices pods) {
     if (!hasOrdinals(of.kind) || of.ready >= of.wanted) return {};
@@ -129,6 +142,7 @@ base::Sentence headlineOf(const Trouble& trouble) {
     if (trouble.word == "TooManyReplicas") return {MAQUETA_TEXT("Reasons", "at maximum")};
     if (trouble.plain.text() == unmeasured) return {MAQUETA_TEXT("Reasons", "no metrics")};
     if (trouble.has(Cause::TargetPort)) return {MAQUETA_TEXT("Reasons", "wrong targetPort")};
+    if (trouble.has(Cause::Protocol)) return {MAQUETA_TEXT("Reasons", "wrong protocol")};
     if (trouble.has(Cause::SharedLabel)) return {MAQUETA_TEXT("Reasons", "selects too much")};
     if (trouble.has(Cause::Loopback)) return {MAQUETA_TEXT("Reasons", "only on 127.0.0.1")};
     return base::verbatim(trouble.word);
@@ -160,7 +174,8 @@ Trouble troubleAmong(const Picture& picture, PodIndices pods, bool withEnded) {
 Trouble troubleOfWorkload(const Picture& picture, const WorkloadPicture& of, PodIndices pods) {
     // A Job that waits before it tries again has nothing but its failed pod to tell why.
     const bool waits = runsOnce(of.kind) && !of.ended && of.running == 0;
-    Trouble own = troubleIn(of.complaint, troubleAmong(picture, pods, waits));
+    Trouble own =
+        troubleIn(of.complaint, troubleAmong(picture, pods, waits || lastRunFailed(picture, of)));
     if (!own.empty() && !isOfResize(own)) return own;
     if (Trouble held = troubleOfHeldOrdinal(picture, of, pods); !held.empty()) return held;
     if (of.paused)

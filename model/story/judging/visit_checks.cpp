@@ -63,19 +63,39 @@ std::int64_t percentLost(const std::vector<const cluster::FlowLoss*>& losses, si
     return lost == 0 ? 0 : std::max<std::int64_t>(1, 100 * lost / (lost + answered));
 }
 
+// Goes back from the action for as long as visits were lost without a pause.
+void addEarlierLosses(LostVisits& lost, const Story& story, const Picture& now) {
+    for (const cluster::VisitorsPicture& group : now.visitors) {
+        sim::Time begin = story.action->at;
+        for (auto loss = group.flows.losses.rbegin(); loss != group.flows.losses.rend(); ++loss) {
+            if (loss->first >= story.action->at ||
+                begin - loss->last > cluster::FlowLoss::longestPause)
+                continue;
+            lost.before[loss->cause] += loss->visits;
+            begin = loss->first;
+        }
+    }
+}
+
 std::optional<cluster::FlowStep<std::string_view>> worstStep(const Picture& now,
                                                              const Story* story) {
     std::optional<cluster::FlowStep<std::string_view>> worst;
     std::int64_t most = 0;
+    std::map<std::tuple<FlowEnd, std::string_view, std::string_view>, std::int64_t>
+        sums; // By cause.
     for (const cluster::VisitorsPicture& group : now.visitors)
         for (const auto& second : group.flows.seconds) {
             if (now.now - second->ended >= group.lately.period) continue;
 
             for (const cluster::FlowSecond::Flow& flow : second->flows) {
                 const auto step = second->stepOf(flow);
-                if (step.end == FlowEnd::Served || flow.visits < most) continue;
+                if (step.end == FlowEnd::Served) continue;
                 if (story && !isDueTo(*story, step.cause, step.machine, now)) continue;
-                most = flow.visits;
+
+                const std::int64_t sum = sums[{step.end, step.service, step.machine}] +=
+                    flow.visits;
+                if (sum < most) continue;
+                most = sum;
                 worst = step;
             }
         }
@@ -102,11 +122,16 @@ LostVisits lostVisitsOf(const Story& story, const Picture& now) {
             lost.isOfCalls = lost.isOfCalls || loss.isOfCall;
         }
 
+    addEarlierLosses(lost, story, now);
+
     const Step* dropped = stepAt(story, Milestone::Dropped);
     if (own.empty() || (!dropped && !stepAt(story, Milestone::StillListed))) return lost;
 
     const sim::Time end = endOfOutage(own, story);
     lost.percent = percentLost(own, end, now);
+    for (const cluster::FlowLoss* loss :
+         own) // What fails after the outage may be due to a later action.
+        if (story.meanwhile.actedAgain && loss->last > end) lost.count -= loss->visits;
     lost.endedByDrop = dropped && end <= dropped->beat->at + sim::seconds(2);
     if (lost.endedByDrop || !story.meanwhile.actedAgain) lost.outage = end - story.action->at;
     return lost;

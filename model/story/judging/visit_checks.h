@@ -23,6 +23,7 @@ Verdict judgeVisitors(const Story& story, const cluster::Picture& now);
 struct LostVisits {
     std::int64_t count = 0;
     std::map<cluster::LossCause, std::int64_t> byCause = {};
+    std::map<cluster::LossCause, std::int64_t> before = {}; // In an outage that the action has met.
     bool isOfCalls = false; // Some had reached their first pod, and failed at one of its calls.
     bool hasOthers = false; // More have failed since, for causes that the action has not touched.
     // From the action to the last visit that failed. It is known only after the loss of a node.

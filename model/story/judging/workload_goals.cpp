@@ -6,6 +6,7 @@
 #include "story/judging/shortages.h"
 #include "story/plot_conditions.h"
 #include "story/words.h"
+#include "trace/beat_object.h"
 
 #include <algorithm>
 
@@ -88,6 +89,15 @@ Obstacle overruling(const Story& story, const Picture& now,
                    .count = *asked};
 }
 
+// Whether a pod is left that the action has touched. It names one pod, or else all of a workload.
+bool hasPodOfAction(const Story& story, const Picture& now, const Pods& pods) {
+    const api::ObjectId named = workloadIn(cluster::valueOf("object", *story.action));
+    return std::ranges::any_of(pods.all, [&](std::uint32_t index) {
+        const cluster::PodPicture& pod = now.pods[index];
+        return pod.created <= story.action->at && (named.kind != "Pod" || named.name == pod.name);
+    });
+}
+
 // As many pods serve as its record asks for.
 Verdict judgeWhole(const Story& story, const Picture& now, const Pods& pods) {
     constexpr sim::Duration backOffReset = sim::minutes(10);
@@ -103,7 +113,9 @@ Verdict judgeWhole(const Story& story, const Picture& now, const Pods& pods) {
     if (story.goal != Goal::Program && restartedLately)
         return {.finding = Finding::Restarted, .count = tally.restarted};
     if (effectOf(*story.action) == cluster::ActEffect::ProgramHangs && tally.restarted == 0)
-        return {.finding = Finding::HangUnnoticed, .count = pods.serving};
+        return {.finding =
+                    hasPodOfAction(story, now, pods) ? Finding::HangUnnoticed : Finding::Superseded,
+                .count = pods.serving};
     if (story.goal != Goal::Update)
         return overruling(story, now, workload).value_or(Verdict{Finding::Done});
 

@@ -13,12 +13,11 @@ using cluster::Picture;
 using cluster::FlowEnd;
 using cluster::LossCause;
 
-// CoreDNS works and the network is whole, so only a policy can stop a lookup.
+// Where CoreDNS works and the way to it is whole, only a policy can stop a lookup.
 bool isKeptFromDns(std::string_view caller, const Picture& now) {
     const auto [ns, name] = base::cut(caller, '/');
     const cluster::PodPicture* pod = now.pod(ns, name);
-    return pod && !pod->policies.empty() && now.faults.empty() &&
-           now.health.lookups == cluster::Lookups::Work;
+    return pod && !pod->policies.empty() && now.health.lookups == cluster::Lookups::Work;
 }
 
 // Empty unless the way to the pod was broken, slow or lossy.
@@ -26,7 +25,7 @@ Sentence causeOnTheWay(const cluster::FlowStep<std::string_view>& step) {
     const char* pattern = "";
     if (step.cause == LossCause::MachineDown)
         pattern = MAQUETA_TEXT("Story", "{node} does not answer");
-    if (step.cause == LossCause::Cut) pattern = MAQUETA_TEXT("Story", "the way to {node} is cut");
+    if (step.cause == LossCause::Cut) pattern = MAQUETA_TEXT("Story", "the network is split");
     if (step.cause == LossCause::SlowLink)
         pattern = MAQUETA_TEXT("Story", "the link of {node} is too slow");
     if (step.cause == LossCause::LossyLink)
@@ -63,8 +62,16 @@ Sentence lossToChangingPods(const LostVisits& lost) {
     else
         return {};
 
-    const Sentence all{count < lost.count ? MAQUETA_TEXT("Story", "In all, {n} failed.") : "",
-                       {number("n", lost.count)}};
+    // That sentence is about the whole time without a pod.
+    if (const auto earlier = lost.before.find(cause);
+        earlier != lost.before.end() && cause == LossCause::NoEndpoint)
+        return {MAQUETA_TEXT("Story",
+                             "{n} {n|visit|visits} failed while the Service had no Ready pod."),
+                {number("n", count + earlier->second)}};
+
+    const Sentence all{
+        count < lost.count ? MAQUETA_TEXT("Story", "Since your action, {n} failed in all.") : "",
+        {number("n", lost.count)}};
     return Sentence{pattern, {number("n", count)}} + all;
 }
 
@@ -90,7 +97,8 @@ const cluster::Diagnosis* diagnosisBehind(const cluster::FlowStep<std::string_vi
                                           const Picture& now) {
     const auto [ns, name] = base::cut(step.service, '/');
     const bool isOfService =
-        step.machine.empty() && (step.end == FlowEnd::Lost || step.end == FlowEnd::NoEndpoints);
+        step.machine.empty() &&
+        base::isAmong(step.end, std::array{FlowEnd::Lost, FlowEnd::NoEndpoints, FlowEnd::NoName});
     return isOfService ? now.diagnosisOf({"Service", std::string(ns), std::string(name)}) : nullptr;
 }
 
@@ -114,18 +122,19 @@ Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture&
         step.cause == LossCause::MachineDown && node && node->spec.name == step.machine)
         return {MAQUETA_TEXT("Story", "{name} on {node} does not answer"), fields};
     if (step.end == FlowEnd::NoDns && step.cause < LossCause::SlowLink)
-        return {isKeptFromDns(step.from, now)
+        return {step.machine.empty() && isKeptFromDns(step.from, now)
                     ? MAQUETA_TEXT("Story", "a NetworkPolicy blocks the way to DNS")
                     : MAQUETA_TEXT("Story", "DNS does not answer")};
     if (Sentence way = causeOnTheWay(step); !way.empty()) return way;
 
     if (step.end == FlowEnd::NoEndpoints)
         return {MAQUETA_TEXT("Story", "the Service {service} has no pod for them"), fields};
-    if (step.end == FlowEnd::NoName) return {MAQUETA_TEXT("Story", "{name} is not found"), fields};
+
     if (const cluster::Diagnosis* found = diagnosisBehind(step, now))
         return {MAQUETA_TEXT("Story", "at the Service {service}, {why}"),
                 fields,
                 {{"why", found->cause.plain}}};
+    if (step.end == FlowEnd::NoName) return {MAQUETA_TEXT("Story", "{name} is not found"), fields};
     return {step.to.empty() ? MAQUETA_TEXT("Story", "no worker answers")
                             : MAQUETA_TEXT("Story", "they get no answer from {name}"),
             fields};
@@ -155,8 +164,10 @@ Sentence visitsSince(const Story& story, const Picture& now) {
 
     const LostVisits lost = lostVisitsOf(story, now);
     // Before a repair they may have lost much, and some more before it has taken effect.
-    const bool repairs = story.goal == Goal::Repair || story.goal == Goal::Restore;
-    if (lost.count == 0 && repairs) return failingVisits(now) ? Sentence{} : visitsNow(now);
+    const bool repairs =
+        story.goal == Goal::Repair || story.goal == Goal::Restore || !lost.before.empty();
+    if (repairs && (lost.count == 0 || story.goal == Goal::Load))
+        return failingVisits(now) ? Sentence{} : visitsNow(now);
     if (lost.count == 0) // Nobody expects a loss from a new pod.
         return {lost.hasOthers || story.goal == Goal::Deploy
                     ? ""

@@ -81,8 +81,7 @@ public:
 
     // Returns what a caption says of visits and the trial's own counts do not bear out, or nothing.
     std::string falsehoodOfVisits(const Caption& caption) const {
-        static const QRegularExpression total(
-            "(\\d+) in all|In all, (\\d+)|Since your action, (\\d+)");
+        static const QRegularExpression total("(\\d+) in all|Since your action, (\\d+)");
         constexpr std::int64_t underWay = 12;
         const cluster::VisitCounts lately =
             countedIn(cluster::VisitSummary::longestPeriod + sim::seconds(1));

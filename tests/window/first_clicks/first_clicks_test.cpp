@@ -297,7 +297,8 @@ private Q_SLOTS:
         QCOMPARE(trial.falsehoodOfVisits(
                      {story::Outcome::Met, "Most visits fail: DNS does not answer.", {}}),
                  "no visit fails");
-        QCOMPARE(trial.falsehoodOfVisits({story::Outcome::Met, "In all, 80 failed.", {}}),
+        QCOMPARE(trial.falsehoodOfVisits(
+                     {story::Outcome::Met, "Since your action, 80 failed in all.", {}}),
                  "0 visits were lost");
         QCOMPARE(verdictWith([](Shown& s) { s.storeNumber = 3; }), "fewer members run");
         QCOMPARE(verdictWith([](Shown& s) { s.storeNumber = 0; }), "more members run");

@@ -84,14 +84,14 @@ private Q_SLOTS:
     }
 
     void twoOutcomes() {
-        openNew("newBlog");
+        openShop({.isLive = true});
         const sim::Time before = stage_.picture().now;
         stage_.wait(2);
-        stage_.act(cluster::PowerOff{"worker-1"});
+        stage_.act(cluster::PowerOff{"worker-3"});
         stage_.wait(90);
 
         stage_.goTo(before);
-        stage_.act(cluster::Drain{"worker-1"});
+        stage_.act(cluster::Drain{"worker-3"});
         stage_.wait(80);
         stage_.session().change(&app::Branches::compareWith, 0);
         shoot("compare");

@@ -35,7 +35,7 @@ private Q_SLOTS:
     void theWindow() {
         QFETCH(QString, language);
         QFETCH(QString, ending);
-        openShop({.language = language});
+        openShop({.language = language, .isLive = true});
         compare("window" + ending, [&] {
             QImage seen = windowImage();
             number(seen);

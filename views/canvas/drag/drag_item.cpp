@@ -53,6 +53,7 @@ const Named itemNames[] = {
     {"program-crash", Trouble{cluster::Misbehave::How::Crash}},
     {"out-of-memory", Trouble{cluster::Misbehave::How::OutOfMemory}},
     {"visitors", NewVisitors{}},
+    {"crown", Crown{}},
     {"file", DroppedFile{DroppedFile::Holds::Manifests, {}}},
 };
 
@@ -86,7 +87,10 @@ DragItem itemNamed(const QString& name) {
         if (name == QLatin1String(one.name)) return one.item;
     const QString what = name.section(':', 0, 0), which = name.section(':', 1);
     if (what == "example") return Example{which};
-    if (what == "asks") return AskingPod{which.section('/', 0, 0), which.section('/', 1)};
+    if (what == "asks") return DraggedPod{which.section('/', 0, 0), which.section('/', 1)};
+    if (what == "record")
+        return DraggedRecord{which.section('/', 0, 0), which.section('/', 1, 1),
+                             which.section('/', 2)};
     if (what == "snapshot") return ShelvedSnapshot{which.toUInt()};
     if (what != "fault") return {};
     for (const cluster::FaultInfo& info : cluster::allFaults())

@@ -44,11 +44,20 @@ struct Trouble {
 struct NewVisitors {
     friend bool operator==(const NewVisitors&, const NewVisitors&) = default;
 };
-// A pod that is dragged onto a Service to send it a request.
-struct AskingPod {
+// A pod that is dragged onto a Service to send it a request, onto a worker, or onto the bin.
+struct DraggedPod {
     QString ns;
     QString name;
-    friend bool operator==(const AskingPod&, const AskingPod&) = default;
+    friend bool operator==(const DraggedPod&, const DraggedPod&) = default;
+};
+// The record of a workload, which is dragged onto a worker.
+struct DraggedRecord {
+    QString kind, ns, name;
+    friend bool operator==(const DraggedRecord&, const DraggedRecord&) = default;
+};
+// That of etcd's leader.
+struct Crown {
+    friend bool operator==(const Crown&, const Crown&) = default;
 };
 // The manifest of a built-in example.
 struct Example {
@@ -66,9 +75,9 @@ struct DroppedFile {
     friend bool operator==(const DroppedFile&, const DroppedFile&) = default;
 };
 
-using DragItem =
-    std::variant<std::monostate, NewMachine, Tool, NewFault, NewObject, NewNote, Trouble,
-                 NewVisitors, AskingPod, Example, ShelvedSnapshot, DroppedFile>;
+using DragItem = std::variant<std::monostate, NewMachine, Tool, NewFault, NewObject, NewNote,
+                              Trouble, NewVisitors, DraggedPod, DraggedRecord, Crown, Example,
+                              ShelvedSnapshot, DroppedFile>;
 
 inline bool isNothing(const DragItem& item) {
     return item.index() == 0;
@@ -82,8 +91,9 @@ std::optional<cluster::Role> newMachineOf(const DragItem& item);
 
 // "worker", "control-plane", "etcd", "power-cut", "cable", "crash", "partition", "fault:NAME",
 // "silent", "program-crash", "out-of-memory", "slow", "visitors", "note", "arrow", "frame",
-// "asks:NAMESPACE/POD", "file", "example:NAME", "snapshot:N". A new object goes by its kind, in
-// lower case with hyphens: "pod", "stateful-set", "config-map". Any other name is nothing.
+// "asks:NAMESPACE/POD", "record:KIND/NAMESPACE/NAME", "crown", "file", "example:NAME",
+// "snapshot:N". A new object goes by its kind, in lower case with hyphens: "pod", "stateful-set",
+// "config-map". Any other name is nothing.
 DragItem itemNamed(const QString& name);
 
 // The MIME type of a drag that began in this program. Its data is JSON: {"item": NAME}.

@@ -173,6 +173,47 @@ DropVerdict workload(const Part& target, const cluster::Picture& picture,
                 .arg(target.machine, sentenceText(choice->lead), sentenceText(choice->reason))};
 }
 
+bool isWorker(const cluster::MachinePicture* machine) {
+    return machine && machine->registered && machine->spec.servesPods();
+}
+
+DropVerdict movedPod(const DraggedPod& dragged, const Part& target,
+                     const cluster::Picture& picture) {
+    if (target.object.is(api::Kind::Service))
+        return {
+            true,
+            DropText::tr("%1 asks %2: follow the request").arg(dragged.name, target.object.name)};
+
+    const auto* machine = machineOf(target, picture);
+    const auto* pod = picture.pod(dragged.ns.toStdString(), dragged.name.toStdString());
+    if (!pod) return {false, DropText::tr("%1 is gone").arg(dragged.name)};
+    if (isWorker(machine) && machine != picture.machineAt(pod->machine))
+        return {true, DropText::tr("Pods never move. Choose how this one is replaced…")};
+    return {false, DropText::tr("Drop it on another worker, on a Service, or in the bin")};
+}
+
+DropVerdict movedRecord(const DraggedRecord& record, const Part& target,
+                        const cluster::Picture& picture) {
+    if (!canBePinned({record.kind, record.ns, record.name}))
+        return {false, DropText::tr("A DaemonSet has a pod on every node that suits it")};
+    if (!isWorker(machineOf(target, picture)))
+        return {false, DropText::tr("Drop it on a worker to pin its pods there")};
+    return {true, DropText::tr("Pin %1 to %2…").arg(record.name, target.machine)};
+}
+
+DropVerdict movedCrown(const Part& target, const cluster::Picture& picture) {
+    const auto* member = hostsEtcd(target, picture)
+                             ? processOn(target.machine, cluster::ProcessKind::Etcd, picture)
+                             : nullptr;
+    if (!member) return {false, DropText::tr("Drop the crown on another member of etcd")};
+    if (member->leads) return {false, DropText::tr("%1 leads already").arg(target.machine)};
+    if (!member->running)
+        return {
+            false,
+            DropText::tr("%1 does not run on %2").arg(processName(member->kind), target.machine)};
+    return {true, DropText::tr("Make %1 the leader of etcd").arg(target.machine)};
+}
+
 // A machine of the control plane, or of external etcd: what its member would mean for the others.
 DropVerdict newMember(bool etcd, const cluster::Picture& picture) {
     const auto role = etcd ? cluster::Role::Etcd : cluster::Role::ControlPlane;
@@ -242,6 +283,10 @@ bool makesPods(const ObjectReference& object) {
     return api::info(object.apiKind()).hasPods();
 }
 
+bool canBePinned(const ObjectReference& workload) {
+    return makesPods(workload) && !workload.is(api::Kind::DaemonSet);
+}
+
 DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::Picture& picture,
                       const DropContext& context) {
     const auto* broken = std::get_if<NewFault>(&item);
@@ -275,14 +320,12 @@ DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::P
         return {true, DropText::tr("Draw it here: it changes nothing in the cluster"), true};
     if (const auto* trouble = std::get_if<Trouble>(&item))
         return program(*trouble, target, picture);
-    const bool onService = target.object.is(api::Kind::Service);
+
     if (std::holds_alternative<NewVisitors>(item)) return visitors(target, picture);
-    if (const auto* pod = std::get_if<AskingPod>(&item))
-        return onService
-                   ? DropVerdict{true, DropText::tr("%1 asks %2: follow the request")
-                                           .arg(pod->name, target.object.name)}
-                   : DropVerdict{false, DropText::tr("Pods never move; they are replaced. Delete "
-                                                     "this one, and its owner creates another")};
+    if (const auto* pod = std::get_if<DraggedPod>(&item)) return movedPod(*pod, target, picture);
+    if (const auto* record = std::get_if<DraggedRecord>(&item))
+        return movedRecord(*record, target, picture);
+    if (std::holds_alternative<Crown>(item)) return movedCrown(target, picture);
     if (!tool) return {false, DropText::tr("This cannot be dropped here")};
     switch (*tool) {
     case Tool::PowerCut: return powerCut(target, picture);

@@ -40,6 +40,9 @@ std::vector<application::ObjectId> servicesWithVisitors(const cluster::Picture& 
 // Says whether the object is a pod, or of a built-in kind that makes pods.
 bool makesPods(const ObjectReference& object);
 
+// Whether a nodeSelector would move its pods. Those of a DaemonSet would only become fewer.
+bool canBePinned(const ObjectReference& workload);
+
 // `target` may be none: empty ground.
 DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::Picture& picture,
                       const DropContext& context = {});

@@ -6,6 +6,7 @@
 #include "views/canvas/items/fault_items.h"
 #include "views/canvas/view_items.h"
 #include "views/canvas/words.h"
+#include "views/gauge/amount_slider.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -26,18 +27,35 @@ double besideWordsIn(const Look& look) {
     return !look.controls ? 12 + 10 : 12 + 28;
 }
 
-double widthOfBadge(const Look& look, const cluster::FaultPicture& fault,
-                    const cluster::Picture& picture) {
-    return FaultBadge::width(look, sufferer(fault, picture) + faultName(fault));
+bool hasAmount(const cluster::FaultPicture& fault) {
+    return fault.kind && !cluster::info(*fault.kind).unit.empty();
+}
+
+double widthOfSlider(const Look& look) {
+    return 6.5 * look.px(12);
 }
 
 // The badge names its process where that has room. The tip always does.
+QStringList wordsOfBadge(const cluster::FaultPicture& fault, const cluster::Picture& picture) {
+    const QString name = faultName(fault),
+                  amount = hasAmount(fault) ? amountText(*fault.kind, fault.amount) : QString();
+    const QString both = (name + ' ' + amount).trimmed();
+    return {sufferer(fault, picture) + both, both, name};
+}
+
+// A slider leaves room for a longer amount, so that the badge need not change under the pointer.
+double widthOfBadge(const Look& look, const cluster::FaultPicture& fault,
+                    const cluster::Picture& picture) {
+    const bool hasSlider = hasAmount(fault) && look.controls;
+    return FaultBadge::width(look, wordsOfBadge(fault, picture).first()) +
+           (hasSlider ? widthOfSlider(look) + look.px(12) : 0);
+}
+
 void addFault(SceneItems& items, std::size_t index, const diagram::Box& box) {
     const cluster::FaultPicture& fault = items.scene.picture().faults[index];
-    const QStringList ways{sufferer(fault, items.scene.picture()) + faultName(fault),
-                           faultName(fault)};
-    const auto draw = [ways, tone = FaultBadge::tone(fault)](Drawing& d, const Item& item) {
-        FaultBadge::drawBadge(d, item.box, ways, tone, item.isHovered());
+    const auto draw = [fault](Drawing& d, const Item& item) {
+        drawLabelOfFault(d, item.box, fault, item.scene().picture(),
+                         item.isHovered() && !hasAmount(fault));
     };
     const auto spoken = [](const Item& item) {
         return CanvasText::tr("%1; Delete repairs it")
@@ -138,7 +156,11 @@ diagram::Box nextBadge(const CanvasScene& scene, const Look& look, std::size_t i
     const double edge = cut ? 46 : inset;
     const double height =
         inStore && !cut ? std::min(home.h + 1, FaultBadge::height(look)) : FaultBadge::height(look);
-    const double width = std::min(widthOfBadge(look, fault, scene.picture()), home.w - 2 * edge);
+    // A member's row has no room for an amount, or for a second row of badges.
+    const double wanted =
+        inStore ? FaultBadge::width(look, sufferer(fault, scene.picture()) + faultName(fault))
+                : widthOfBadge(look, fault, scene.picture());
+    const double width = std::min(wanted, home.w - 2 * edge);
 
     if (rows.taken > 0 && edge + rows.taken + width > home.w - edge)
         rows = {.taken = 0, .full = rows.full + 1};
@@ -166,7 +188,7 @@ double FaultBadge::width(const Look& look, const QString& words) {
 }
 
 void FaultBadge::drawBadge(Drawing& d, const QRectF& b, const QStringList& ways, Tone tone,
-                           bool lit) {
+                           bool lit, double keptFree) {
     const Look& look = d.look();
     d.pill(b, look(Tone::Panel), look(tone), look.stroke(1.8));
     if (look.controls) {
@@ -175,11 +197,47 @@ void FaultBadge::drawBadge(Drawing& d, const QRectF& b, const QStringList& ways,
         d.strokeAt(cross, crossGlyph(3.6), look(lit ? Tone::Panel : Tone::Ink), look.stroke(1.8));
     }
     Words words{.px = 12, .weight = semiBold, .ink = look(Tone::Ink), .above = true};
-    const double room = b.width() - besideWordsIn(look);
+    const double room = b.width() - besideWordsIn(look) - keptFree;
     const QString fitting = d.firstThatFits(ways, words, room);
     if (fitting.isEmpty()) words.widest = std::max(1.0, room + 8);
     d.label({b.x() + (fitting.isEmpty() ? 7 : 12), b.center().y()},
             fitting.isEmpty() ? ways.last() : fitting, words);
+}
+
+QRectF FaultBadge::trackOf(const cluster::FaultPicture& fault, const QRectF& box,
+                           const Look& look) {
+    const double em = look.px(12), room = box.width() - width(look, faultName(fault) + " 10 %");
+    const double whole = std::min(widthOfSlider(look), room);
+    if (!hasAmount(fault) || !look.controls || whole < 3.5 * em) return {};
+    return {box.right() - 26 - whole + em, box.center().y() - em / 2, whole - 1.5 * em, em};
+}
+
+bool FaultBadge::healsAt(const cluster::FaultPicture& fault, const QRectF& box, QPointF at) {
+    return !hasAmount(fault) || at.x() > box.right() - 26;
+}
+
+AmountScale scaleOf(cluster::FaultKind kind) {
+    return {cluster::info(kind).least, cluster::info(kind).most};
+}
+
+QString amountText(cluster::FaultKind kind, std::int64_t amount) {
+    const std::string_view unit = cluster::info(kind).unit;
+    if (unit == "ms" && amount >= 1000 && amount % 1000 == 0)
+        return QStringLiteral("%1 s").arg(amount / 1000);
+    return QStringLiteral("%1 %2").arg(amount).arg(unit == "percent" ? QStringLiteral("%")
+                                                                     : toQString(unit));
+}
+
+void drawLabelOfFault(Drawing& d, const QRectF& box, const cluster::FaultPicture& fault,
+                      const cluster::Picture& picture, bool lit) {
+    const QRectF track = FaultBadge::trackOf(fault, box, d.look());
+    QStringList ways = wordsOfBadge(fault, picture);
+    if (!track.isEmpty()) ways.last() = amountText(*fault.kind, fault.amount);
+
+    FaultBadge::drawBadge(d, box, ways, FaultBadge::tone(fault), lit,
+                          track.isEmpty() ? 0 : track.width() + track.height());
+    if (!track.isEmpty())
+        drawSlider(d, track, scaleOf(*fault.kind).partOf(fault.amount), Tone::Failed);
 }
 
 void addFaults(SceneItems& items, const std::function<diagram::Box(std::uint32_t)>& homeOf) {

@@ -1,7 +1,9 @@
-// The badge of something that is broken: two words and an x that heals it.
+// The badge of something that is broken: two words, its amount with a slider, and an x that heals
+// it.
 #pragma once
 
 #include "picture/picture.h"
+#include "views/gauge/amount_scale.h"
 #include "views/style/drawing.h"
 
 namespace maqueta::views {
@@ -22,7 +24,15 @@ struct FaultBadge {
     static double height(const Look& look) { return std::max(24.0, look.px(12) + 9); }
     // It writes the first of the `ways` that fits. The x is `lit` below the pointer.
     static void drawBadge(Drawing& d, const QRectF& box, const QStringList& ways, Tone tone,
-                          bool lit);
+                          bool lit, double keptFree = 0);
+    // Empty for a fault without an amount, and where the slider has no room.
+    static QRectF trackOf(const cluster::FaultPicture& fault, const QRectF& box, const Look& look);
+    static bool healsAt(const cluster::FaultPicture& fault, const QRectF& box, QPointF at);
 };
+
+AmountScale scaleOf(cluster::FaultKind kind);
+QString amountText(cluster::FaultKind kind, std::int64_t amount); // "400 ms"
+void drawLabelOfFault(Drawing& d, const QRectF& box, const cluster::FaultPicture& fault,
+                      const cluster::Picture& picture, bool lit);
 
 } // namespace maqueta::views

@@ -64,6 +64,19 @@ void drawZones(Drawing& d, const Item& item) {
     }
 }
 
+// By the index of their machines.
+std::vector<std::pair<std::uint32_t, const diagram::Road*>>
+cablesOf(const diagram::Layout& layout) {
+    std::vector<std::pair<std::uint32_t, const diagram::Road*>> cables;
+    const auto add = [&](const auto& cards) {
+        for (const auto& card : cards)
+            if (card.ramp.points.size() > 1) cables.emplace_back(card.machine, &card.ramp);
+    };
+    if (!layout.fleet) add(layout.workers);
+    add(layout.controlPlanes());
+    return cables;
+}
+
 void drawRamps(Drawing& d, const Item& item) {
     const diagram::Layout& layout = item.scene().layout();
     const cluster::Picture& picture = item.scene().picture();
@@ -75,9 +88,11 @@ void drawRamps(Drawing& d, const Item& item) {
             return std::find(g.ramps.begin(), g.ramps.end(), machine) != g.ramps.end();
         });
     };
-    if (!layout.fleet) {
-        for (const auto& card : layout.workers)
-            drawRamp(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
+    for (const auto& [machine, road] : cablesOf(layout)) {
+        drawRamp(d, *road, 6, broken(machine) || cutOff(machine));
+        if (d.look().controls && item.scene().frame().switches && !broken(machine))
+            drawPlug(d, toQt(road->points.front()), road->points.front().y > road->points.back().y,
+                     Tone::InkSoft);
     }
     if (const auto* traffic = layout.as<diagram::TrafficLayout>();
         traffic && !traffic->folded.empty()) {
@@ -85,8 +100,6 @@ void drawRamps(Drawing& d, const Item& item) {
         drawRamp(d, {{{box.centre().x, box.y}, {box.centre().x, layout.highway.bottom()}}}, 6,
                  false);
     }
-    for (const auto& card : layout.controlPlanes())
-        drawRamp(d, card.ramp, 6, broken(card.machine) || cutOff(card.machine));
 }
 
 QPolygonF jaggedEdgeAt(double x, const QRectF& road) {
@@ -204,6 +217,27 @@ NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
     // Only messages would cross its name.
     const bool crossed = layout.as<diagram::ControlPlaneLayout>();
     return {text, box, crossed && box.right() > firstRamp - rampRoom};
+}
+
+const diagram::Road* cableOf(const CanvasScene& scene, const QString& machine) {
+    const std::int32_t index = scene.picture().machineIndex(machine.toStdString());
+    for (const auto& [its, road] : cablesOf(scene.layout()))
+        if (std::cmp_equal(its, index)) return road;
+    return nullptr;
+}
+
+QString machineOfCableAt(const CanvasScene& scene, QPointF at) {
+    if (scene.empty()) return {};
+
+    const double reach = 12 / scene.look().scale;
+    for (const auto& [machine, road] : cablesOf(scene.layout()))
+        for (std::size_t i = 1; i < road->points.size(); ++i) {
+            const QRectF piece =
+                QRectF(toQt(road->points[i - 1]), toQt(road->points[i])).normalized();
+            if (piece.adjusted(-reach, -reach / 3, reach, reach / 3).contains(at))
+                return toQString(scene.picture().machines[machine].spec.name);
+        }
+    return {};
 }
 
 void addNetwork(SceneItems& items) {

@@ -13,4 +13,8 @@ struct NetworkSign {
 };
 NetworkSign networkSign(const CanvasScene& scene, const Look& look);
 
+// A cable runs from its machine's socket to the network. Null or empty where none is drawn.
+const diagram::Road* cableOf(const CanvasScene& scene, const QString& machine);
+QString machineOfCableAt(const CanvasScene& scene, QPointF at);
+
 } // namespace maqueta::views

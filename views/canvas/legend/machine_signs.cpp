@@ -96,6 +96,13 @@ void drawRamp(Drawing& d, const diagram::Road& road, double width, bool broken) 
     d.stroke(jag, look(Tone::Partitioned), look.stroke(2.4));
 }
 
+void drawPlug(Drawing& d, QPointF socket, bool comesFromAbove, Tone tone) {
+    constexpr QSizeF size(14, 11);
+    const QPointF corner =
+        socket - QPointF(size.width() / 2, comesFromAbove ? size.height() - 2 : 2);
+    d.box({corner, size}, 3, d(Tone::Panel), d(tone), d.look().stroke(1.6));
+}
+
 void drawFaultyWay(Drawing& d, const diagram::Road& road, bool oneWay) {
     const Look& look = d.look();
     const auto head = [&](const diagram::Road& way) {

@@ -62,7 +62,8 @@ QVector<QRectF> CardMover::cardsBut(const Cards& moving) const {
 
 bool CardMover::move(const QMouseEvent& event) {
     if (const std::optional<Part>& part = selector_.pressed();
-        part && isDrag(event) && (!part->machine.isEmpty() || selector_.onZone()))
+        part && !selector_.hasGrabbed() && isDrag(event) &&
+        (!part->machine.isEmpty() || selector_.onZone()))
         moving_ = movable(*part);
     if (!busy()) return false;
     shift_ = view().mapToScene(event.pos()) - view().mapToScene(pressedAt());

@@ -4,6 +4,7 @@
 #include "picture/words/workload_trouble.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/items/fault_items.h"
 #include "views/canvas/words.h"
 #include "views/glossary/glossary.h"
 #include "views/palette/fly_back.h"
@@ -60,11 +61,13 @@ void SelectTool::click(const Part& part, bool add) {
 
 void SelectTool::cancel() {
     pressed_.reset();
+    grabbed_.clear();
     if (std::exchange(band_, {})) scene().update();
 }
 
 bool SelectTool::press(const QMouseEvent& event) {
     pressed_ = view().partAt(event.pos());
+    grabbed_ = itemAt(event.pos());
     // A zone is taken by its name or its ground, with all that stands on it.
     const QVector<Part> zone = scene().zoneAt(view().mapToScene(event.pos()));
     onZone_ = !*pressed_ && !zone.isEmpty();
@@ -75,19 +78,45 @@ bool SelectTool::press(const QMouseEvent& event) {
 
 bool SelectTool::move(const QMouseEvent& event) {
     if (!pressed_ || !(busy() || isDrag(event))) return false;
-    const Part part = *pressed_;
-    const bool pod = part.kind == Part::Kind::Pod;
-    if (!pod && part.kind != Part::Kind::Snapshot) {
+    if (grabbed_.isEmpty()) {
         band_ = QRect(pressedAt(), event.pos()).normalized();
         scene().update();
         return true;
     }
+
+    const Part part = *pressed_;
+    const QString item = grabbed_;
     cancel();
-    startDrag(part);
+    startDrag(part, item);
     return true;
 }
 
-void SelectTool::startDrag(const Part& part) {
+QString SelectTool::itemAt(QPoint at) const {
+    constexpr double aroundCrown = 18; // pixels
+    const Part part = view().partAt(at);
+    const ObjectReference& object = part.object;
+    if (part.kind == Part::Kind::Snapshot) return QStringLiteral("snapshot:%1").arg(part.snapshot);
+    if (part.kind == Part::Kind::Pod)
+        return QStringLiteral("asks:%1/%2").arg(object.ns, object.name);
+    if (part.kind == Part::Kind::Object && makesPods(object) && !scene().board())
+        return QStringLiteral("record:%1/%2/%3").arg(object.kind, object.ns, object.name);
+
+    const auto isCrownHere = [&](const diagram::HeadGlyph& glyph) {
+        return std::cmp_equal(glyph.process, scene().picture().etcdLeader) &&
+               QLineF(view().mapFromScene(toQt(glyph.at)), at).length() < aroundCrown;
+    };
+    return std::ranges::any_of(scene().pose().glyphs, isCrownHere) ? QStringLiteral("crown")
+                                                                   : QString();
+}
+
+bool SelectTool::healsAt(QPoint at) const {
+    const Part part = view().partAt(at);
+    return part.kind == Part::Kind::Fault && part.fault < scene().picture().faults.size() &&
+           FaultBadge::healsAt(scene().picture().faults[part.fault], view().boxOf(part),
+                               view().mapToScene(at));
+}
+
+void SelectTool::startDrag(const Part& part, const QString& item) {
     constexpr QPoint middle{20, 16};
     QPixmap picture(80, 64);
     picture.setDevicePixelRatio(2);
@@ -97,17 +126,16 @@ void SelectTool::startDrag(const Part& part) {
     look.scale = 1;
     Drawing d(painter, look);
     auto* drag = new QDrag(&view());
-    if (part.kind == Part::Kind::Snapshot) {
-        drag->setMimeData(dragOf(QStringLiteral("snapshot:%1").arg(part.snapshot)));
-        d.box({1, 1, 38, 30}, 6, d(Tone::Canvas), d(Tone::Ink), 1.6);
-        d.strokeAt(middle, cameraGlyph(), d(Tone::Ink), 1.8);
-    } else { // The pod stays where it is: what is dragged is its question.
-        drag->setMimeData(
-            dragOf(QStringLiteral("asks:%1/%2").arg(part.object.ns, part.object.name)));
+    drag->setMimeData(dragOf(item));
+    if (part.kind == Part::Kind::Pod) { // The pod stays where it is.
         d.fill(hexagon(middle, 13), d(Tone::Canvas));
-        d.stroke(hexagon(middle, 13), d(Tone::Ink), 1.8);
-        d.text({20, 20.5}, QStringLiteral("?"),
-               {.px = 13, .weight = semiBold, .ink = d(Tone::Ink), .align = Qt::AlignHCenter});
+        d.stroke(hexagon(middle, 13), d(Tone::Ink), 1.8, {2, 1.5});
+    } else if (item == u"crown") {
+        d.fillAt(middle, crownGlyph(), d(Tone::Leader), 1.6);
+    } else {
+        d.box({1, 1, 38, 30}, 6, d(Tone::Canvas), d(Tone::Ink), 1.6);
+        d.strokeAt(middle, part.kind == Part::Kind::Snapshot ? cameraGlyph() : hexagon({}, 8),
+                   d(Tone::Ink), 1.8);
     }
     painter.end();
     drag->setPixmap(picture);
@@ -129,7 +157,7 @@ bool SelectTool::release(const QMouseEvent& event) {
         for (const Part& inside : scene().partsIn(view().mapToScene(*band).boundingRect()))
             if (!parts.contains(inside)) parts.append(inside);
         view().select(parts);
-    } else if (part.kind == Part::Kind::Fault && view().partAt(event.pos()) == part) {
+    } else if (healsAt(event.pos()) && view().partAt(event.pos()) == part) {
         Q_EMIT view().healWanted(int(part.fault));
     } else if (part.kind == Part::Kind::Shelf && scene().picture().snapshots.size() > 1) {
         Q_EMIT view().contextMenuWanted(part, event.globalPosition().toPoint());
@@ -183,11 +211,13 @@ QString SelectTool::tipAt(QPoint at) const {
     }
     const auto& faults = scene().picture().faults;
     if (part.fault >= faults.size()) return {};
-    return tr("%1. A click repairs it.").arg(sentenceText(faults[part.fault].says));
+    return (healsAt(at) ? tr("%1. A click repairs it.") : tr("%1. Its × repairs it."))
+        .arg(sentenceText(faults[part.fault].says));
 }
 
 std::optional<Qt::CursorShape> SelectTool::cursorAt(QPoint at) const {
-    return view().partAt(at).kind == Part::Kind::Fault ? Qt::PointingHandCursor : Qt::ArrowCursor;
+    if (healsAt(at)) return Qt::PointingHandCursor;
+    return itemAt(at).isEmpty() ? Qt::ArrowCursor : Qt::OpenHandCursor;
 }
 
 void SelectTool::drawView(Drawing& d) const {

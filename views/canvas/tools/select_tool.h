@@ -1,6 +1,6 @@
 // Selects parts with a click, a rubber band or keys, and asks to open, rename or remove them. It
-// starts the drag of a snapshot, or of a request from a pod, which DropTool ends. It is asked last,
-// and takes every press that is left.
+// starts the drag of a snapshot, a pod, a record or the crown, which DropTool ends. It is asked
+// last, and takes every press that is left.
 #pragma once
 
 #include "views/canvas/wiring/canvas_tool.h"
@@ -20,6 +20,7 @@ public:
     // background.
     const std::optional<Part>& pressed() const { return pressed_; }
     bool onZone() const { return onZone_; }
+    bool hasGrabbed() const { return !grabbed_.isEmpty(); }
 
     bool busy() const override { return band_.has_value(); }
     void cancel() override;
@@ -33,9 +34,12 @@ public:
     void drawView(Drawing& d) const override;
 
 private:
-    void startDrag(const Part& part);
+    QString itemAt(QPoint at) const; // The name of its DragItem, if it can be grabbed.
+    bool healsAt(QPoint at) const;
+    void startDrag(const Part& part, const QString& item);
 
     std::optional<Part> pressed_;
+    QString grabbed_;
     bool onZone_ = false;
     std::optional<QRect> band_; // in the viewport
 };

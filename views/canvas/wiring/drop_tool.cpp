@@ -7,6 +7,8 @@
 #include "views/canvas/tools/cut_tool.h"
 #include "views/canvas/wiring/board_edits.h"
 #include "views/canvas/wiring/board_geometry.h"
+#include "views/style/glyphs.h"
+#include "views/style/texts.h"
 
 #include <QDropEvent>
 
@@ -51,7 +53,15 @@ bool DropTool::eventFilter(QObject*, QEvent* event) {
         event->setAccepted(event->type() == QEvent::Drop ? drop() : label_.good);
         return true;
     }
-    case QEvent::DragLeave: cancel(); return true;
+    case QEvent::DragLeave: {
+        // A drop that is refused arrives as this, while the pointer is still here.
+        const bool isHere =
+            view().viewport()->rect().contains(view().viewport()->mapFromGlobal(QCursor::pos()));
+        const QString why = isHere && !label_.good ? label_.says : QString();
+        cancel();
+        if (!why.isEmpty()) Q_EMIT view().refused(why);
+        return true;
+    }
     case QEvent::ToolTip: return !isNothing(armed_);
     default: return false;
     }
@@ -146,6 +156,33 @@ QRectF DropTool::freeBoxAt(QPointF at, const application::ObjectId& ns) const {
     return {};
 }
 
+// It lies on the network, which takes no pod, or else in a corner.
+QRect DropTool::bin() const {
+    if (!std::holds_alternative<DraggedPod>(scene().marks().dragged)) return {};
+
+    QRect box(0, 0, 120, 44);
+    const QRect all = view().viewport()->rect() - QMargins(12, 12, 12, 12);
+    const diagram::Box& network = scene().layout().highway;
+    box.moveBottomRight(all.bottomRight());
+    if (const QPoint on = view().mapFromScene(toQt(network).center());
+        !network.empty() && all.contains(on))
+        box.moveCenter({box.center().x(), on.y()});
+    return box;
+}
+
+void DropTool::drawBin(Drawing& d) const {
+    const QRectF box = bin();
+    const Tone ink = isOverBin_ ? Tone::Panel : Tone::Failed;
+    d.box(box, 10, d(isOverBin_ ? Tone::Failed : Tone::Panel), d(Tone::Failed), 1.8);
+    d.strokeAt({box.x() + 24, box.center().y()},
+               polylines({{{-8, -6}, {8, -6}},
+                          {{-3, -6}, {-3, -9}, {3, -9}, {3, -6}},
+                          {{-6, -6}, {-5, 9}, {5, 9}, {6, -6}}}),
+               d(ink), 1.8);
+    d.label({box.x() + 42, box.center().y()}, DropText::tr("Delete"),
+            {.px = 14, .weight = semiBold, .ink = d(ink)});
+}
+
 void DropTool::dragOver(QPoint at, Qt::KeyboardModifiers held) {
     const QPointF point = view().mapToScene(at);
     if (kind_.empty()) {
@@ -153,7 +190,12 @@ void DropTool::dragOver(QPoint at, Qt::KeyboardModifiers held) {
         marks.dragAt = point;
         marks.context.pinned = isWorkload(marks.dragged) && (held & Qt::ShiftModifier);
         marks.dropTarget = scene().dropPartAt(point, pixels(smallestDrop));
-        const DropVerdict verdict = scene().verdictFor(marks.dropTarget);
+        isOverBin_ = bin().contains(at);
+        if (isOverBin_) marks.dropTarget = {};
+        const DropVerdict verdict =
+            isOverBin_ ? DropVerdict{true, DropText::tr("Delete %1")
+                                               .arg(std::get<DraggedPod>(marks.dragged).name)}
+                       : scene().verdictFor(marks.dropTarget);
         label_ = {.says = verdict.says, .good = verdict.accepted};
         if (!verdict.detail.isEmpty()) label_.lines << verdict.detail;
         if (label_.good && !view().forkNote().isEmpty()) label_.lines << view().forkNote();
@@ -192,7 +234,7 @@ bool DropTool::drop() {
         return bool(wire);
     }
     const Marks marks = scene().marks();
-    const bool taken = std::exchange(label_, {}).good;
+    const bool taken = std::exchange(label_, {}).good, deletes = isOverBin_;
     explain();
     machines_ = scene().picture().machines.size();
     if (taken && !scene().newcomer().isEmpty())
@@ -202,7 +244,9 @@ bool DropTool::drop() {
     if (!taken) return false;
     view().setFocus(); // Space pauses from now on, also after a form that the drop opens
     if (std::holds_alternative<NewVisitors>(marks.dragged)) edits_.settle();
-    if (marks.dragged == DragItem(Tool::Partition))
+    if (const auto* pod = std::get_if<DraggedPod>(&marks.dragged); pod && deletes)
+        Q_EMIT view().deleteWanted(objectPart({"Pod", pod->ns, pod->name}));
+    else if (marks.dragged == DragItem(Tool::Partition))
         cuts_.begin(marks.dragAt.x());
     else
         Q_EMIT view().dropped(marks.dragged, marks.dropTarget, marks.dragAt, marks.context.pinned);
@@ -226,6 +270,7 @@ bool DropTool::use(const DragItem& item) {
 void DropTool::cancel() {
     reservation_.stop();
     kind_.clear();
+    isOverBin_ = false;
     ghost_ = {};
     AimingTool::cancel();
     explain();
@@ -247,6 +292,8 @@ void DropTool::drawScene(Drawing& d) const {
 }
 
 void DropTool::drawView(Drawing& d) const {
+    if (!bin().isNull()) drawBin(d);
+
     // The whole picture takes what is dragged.
     if (!reservation_.isActive() && scene().verdictFor({}).ground)
         d.box(view().viewport()->rect().adjusted(2, 2, -2, -2), 6, {}, d(Tone::Leader), 2);

@@ -45,6 +45,8 @@ private:
     // Updates the target, and the label that says whether the item can be dropped there.
     void dragOver(QPoint at, Qt::KeyboardModifiers held);
     void explain();
+    QRect bin() const; // In the viewport. Null unless a pod is dragged.
+    void drawBin(Drawing& d) const;
     bool drop();
     application::Wire judge(const application::ObjectId& id, application::Use use) const override;
     // Returns the free box that is nearest to the pointer, or a null one.
@@ -58,6 +60,7 @@ private:
     std::string kind_;         // Empty unless a new object is dragged over a board.
     QSizeF size_;              // The size of the new unit.
     QRectF ghost_;             // Null while the pointer is over an object.
+    bool isOverBin_ = false;
 };
 
 } // namespace maqueta::views
