@@ -216,6 +216,8 @@ void MomentMaker::addWays(Moment& moment) const {
     const auto ways = story::summariesOf({moment.frame.stories, *moment.frame.picture},
                                          {other.stories, *other.frame.picture}, *other.parting);
     other.ways = {rowOfWay(ways[0]), rowOfWay(ways[1])};
+    other.ways->front()[0].prepend(moment.branch + ": ");
+    other.ways->back()[0].prepend(other.name + ": ");
 }
 
 void MomentMaker::addComparison(Moment& moment, sim::Time trail) {

@@ -30,6 +30,11 @@ VisitGauge gaugeOf(const Picture& picture, sim::Duration span) {
             bar.median = std::max(bar.median, second->median);
         }
 
+    // Beyond a minute the log has only some seconds, and each stands for those after it.
+    const std::size_t whole = std::size_t(VisitGauge::usualSpan.wholeSeconds() / perBar);
+    for (std::size_t i = 1; i + whole < out.bars.size(); ++i)
+        if (out.bars[i] == VisitGauge::Bar{}) out.bars[i] = out.bars[i - 1];
+
     out.median = medianOf(std::move(medians));
     return out;
 }

@@ -1,4 +1,4 @@
-// What the gauge of the visitors shows. It is a query of their flow logs.
+// Reads from the flow logs what the gauge of the visitors shows.
 #pragma once
 
 #include "picture/picture.h"
@@ -6,7 +6,7 @@
 namespace maqueta::cluster {
 
 struct VisitGauge {
-    // A bar without visits has a gap in the log, or lies before the first visitor.
+
     struct Bar {
         std::int64_t answered = 0, lost = 0;
         std::optional<sim::Duration> median = {};
@@ -15,7 +15,7 @@ struct VisitGauge {
     static constexpr sim::Duration usualSpan = sim::minutes(1);
 
     VisitSummary now = {};
-    std::optional<sim::Duration> median = {}; // Of the last five seconds.
+    std::optional<sim::Duration> median = {}; // It covers the last five seconds.
     std::vector<Bar> bars = {};               // The oldest comes first.
 
     sim::Duration slowest() const;

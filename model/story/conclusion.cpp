@@ -144,6 +144,13 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
                                 {},
                                 {{"act", sentenceIn(*story.action)}}}});
 
+    if (verdict.finding == Finding::VisitsFail &&
+        story.cause().kind == cluster::BeatKind::FaultInjected)
+        return {
+            out.outcome,
+            visitsNow(now),
+            {MAQUETA_TEXT("Story", "Kubernetes does not measure visits, so it changes nothing.")},
+            out.brief};
     if (verdict.finding == Finding::Superseded && story.goal == Goal::Fault)
         out.says = {MAQUETA_TEXT("Story", "A later action on that machine has taken its place.")};
     if (out.outcome == Outcome::Open) out.why = out.why + nodeThatStays(story, now);
@@ -282,6 +289,7 @@ Sentence shortTitleOf(const Story& story) {
     if (cause.kind == cluster::BeatKind::FaultInjected)
         return {MAQUETA_TEXT("Story", "Fault: {text}"), {}, {{"text", sentenceIn(cause)}}};
 
+    if (effectOf(cause) == cluster::ActEffect::VisitorsCome) return sentenceIn(cause);
     if (cause.kind == cluster::BeatKind::Maintenance)
         return {MAQUETA_TEXT("Story", "Result: {text}"), {}, {{"text", sentenceIn(cause)}}};
 

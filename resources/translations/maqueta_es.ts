@@ -9425,6 +9425,10 @@
         <source>Scroll a list, or zoom</source>
         <translation>Desplazar o ampliar</translation>
     </message>
+    <message>
+        <source>Stories</source>
+        <translation>Historias</translation>
+    </message>
 </context>
 <context>
     <name>Messages</name>
@@ -20492,6 +20496,10 @@
         <source>Since your action, {n} failed in all.</source>
         <translation>Visitas fallidas desde tu acción: {n}.</translation>
     </message>
+    <message>
+        <source>Kubernetes does not measure visits, so it changes nothing.</source>
+        <translation>Kubernetes no mide las visitas, así que no cambia nada.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -25438,10 +25446,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Deploy an app…</source>
         <translation>Desplegar una app…</translation>
-    </message>
-    <message>
-        <source>The new %1 is not drawn here. The Application view shows it.</source>
-        <translation>El nuevo %1 no se dibuja aquí. La vista Aplicación lo muestra.</translation>
     </message>
 </context>
 <context>

@@ -90,7 +90,7 @@ private Q_SLOTS:
         QWidget* surface = stage_.canvas()->viewport();
 
         drag(surface, inView(track.center()), inView(track.topRight()));
-        QCOMPARE(stage_.picture().faults.at(0).amount, 60'000);
+        QCOMPARE(stage_.picture().faults.at(0).amount, 10'000);
         runFor(1);
         const QRectF now = stage_.canvas()->boxOf({.kind = views::Part::Kind::Fault});
         QTest::mouseClick(surface, Qt::LeftButton, {}, inView({now.x() + 20, now.center().y()}));

@@ -273,7 +273,6 @@ private Q_SLOTS:
                 ++kinds;
             }
         QCOMPARE(kinds, 19);
-        QVERIFY(dock()->isOpen(app::DockPages::Page::Edit));
     }
 
     void theApplicationsCaptionSaysWhatWasDone() {

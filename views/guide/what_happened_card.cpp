@@ -34,7 +34,7 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
 
     auto* head = newRow(nullptr, {5, 0, 0, 1}, 4, {{title_, 1}, close_});
     newColumn(this, {3, 4, 3, 3}, 0,
-              {head, {list_, 1}, anotherWay_, newRow({explain_, storyboard_}, 0)});
+              {head, {list_, 1}, newRow({explain_, storyboard_}, 0), anotherWay_});
     for (QToolButton* button : {explain_, anotherWay_, storyboard_})
         button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(explain_, &QToolButton::clicked, this, &WhatHappenedCard::explanationWanted);

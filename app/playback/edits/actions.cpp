@@ -68,16 +68,23 @@ Reply Actions::actTogether(std::vector<cluster::Intervention> acts, const Displa
         lesson_.exercise() && (seen.at < playhead_.begin() || seen.movie > playhead_.shown());
     Reply told;
     if (const base::Status status = perform(
-            std::move(acts.front()), overtaken || ofEndedFilm ? playhead_.displayed() : seen, told);
+            std::move(acts.front()),
+            endExplanation() || overtaken || ofEndedFilm ? playhead_.displayed() : seen, told);
         !status)
         return Reply::refusal(status.error());
     for (std::size_t i = 1; i < acts.size(); ++i)
         if (history_.act(std::move(acts[i])))
             edits_.joinAct(journal.pathAct(journal.pathLength() - 1)->number);
     if (acts.size() > 1) playhead_.rebuildFilmAfter(playhead_.movie_);
-    if (std::exchange(playhead_.playsAfterAction_, false)) playhead_.play();
+    if (std::exchange(playhead_.playsAfterAction_, false) || playhead_.pausedByUndo_)
+        playhead_.play();
     playhead_.runOneBeatWhenPaused();
     return told;
+}
+
+// Who has only asked for an explanation does not want to act in the past.
+bool Actions::endExplanation() {
+    return playhead_.explainsUntil_ && playhead_.scrub(playhead_.shown());
 }
 
 // A student's turn counts as typing, whatever the student does.
@@ -148,6 +155,7 @@ Reply Actions::edit(cluster::EditObjects what, bool isBuiltIn) {
         return {};
     }
     playhead_.cancelRun();
+    endExplanation();
     noteActionByPointer();
     history_.advance(history_.now()); // An act comes after every event of its moment.
     if (!awaitedEdits_.tryOut(history_, what)) return {};

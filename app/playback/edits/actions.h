@@ -48,6 +48,7 @@ public:
 private:
     base::Status perform(cluster::Intervention what, const Displayed& seen, Reply& told);
     void noteActionByPointer();
+    bool endExplanation(); // Returns whether one was being told.
     base::Status renewLease(cluster::Intervention what);
     Reply undoAct(std::uint64_t number);
     Reply redoAct(std::uint64_t number);

@@ -114,7 +114,10 @@ void FaultActs::fillLabelMenu(QMenu& menu, const Part& part) {
 
     QMenu* amounts = menu.addMenu(hands(tr("How much")));
     const views::AmountScale scale = views::scaleOf(*fault.kind);
-    for (int stop = 0; stop <= scale.last(); ++stop)
+    constexpr int nearby = 6;
+    const int here = scale.stopOf(fault.amount);
+    for (int stop = std::max(0, here - nearby); stop <= std::min(scale.last(), here + nearby);
+         ++stop)
         if (const std::int64_t amount = scale.amountAt(stop); amount != fault.amount)
             addAct(*amounts, views::amountText(*fault.kind, amount),
                    *withAmount(*now, part.fault, amount));

@@ -43,7 +43,8 @@ std::vector<Action> MenuTable::rows() {
              "editObject editYaml editLabels editTaints expose"),
         menu("annotate", tr("Annotate"), "addNote addArrow addFrame"),
 
-        menu("view", tr("&View"), "show zoom panels arrange time - legend present"),
+        menu("view", tr("&View"), "show zoom panels arrange time stories - legend present"),
+        menu("stories", tr("Stories"), "explain tryAnotherWay - explainEveryTime"),
         menu("show", tr("Show"),
              "controlPlane workloads traffic application store - namespace systemPods allKinds "
              "allMessages"),
@@ -57,7 +58,7 @@ std::vector<Action> MenuTable::rows() {
         menu("time", tr("Time"),
              "play nextBeat previousBeat nextEvent previousEvent skipWait toBeginning toNewest "
              "slower "
-             "faster - explain explainEveryTime tryAnotherWay - runUntil branches lanes"),
+             "faster - runUntil branches lanes"),
         menu("runUntil", tr("Run until"), "goals"),
         menu("branches", tr("Branches"), "branchList"),
         menu("lanes", tr("Timeline"), "oneLane fiveLanes - wholeRun"),

@@ -41,6 +41,16 @@ QComboBox* serviceTypes(QWidget* parent) {
     return box;
 }
 
+// Returns no part if no visitors come to a Deployment.
+Part visitedWorkloadOf(const cluster::Picture& now) {
+    for (const application::ObjectId& id : views::servicesWithVisitors(now))
+        for (const cluster::WorkloadPicture& workload : now.workloads)
+            if (const auto* service = now.service(id.ns, id.name);
+                service && workload.isDeployment() && service->leadsTo(workload.ns, workload.name))
+                return views::objectPart("Deployment", workload.ns, workload.name);
+    return {};
+}
+
 } // namespace
 
 ObjectActs::ObjectActs(Workspace& workspace) : ActFeature(workspace) {
@@ -135,13 +145,15 @@ void ObjectActs::create(std::string_view kind, const Part& target, const QString
     const auto now = picture();
     const auto objects = graph();
     if (!now || !objects) return;
-    application::Wire made = views::wireOfDrop(kind, target, *now, *objects);
+
+    // An autoscaler alone would do nothing.
+    const bool needsWorkload =
+        kind == "HorizontalPodAutoscaler" && !views::partnerOfNew(kind, target, *now);
+    application::Wire made =
+        views::wireOfDrop(kind, needsWorkload ? visitedWorkloadOf(*now) : target, *now, *objects);
     if (!made) return refuse(views::sentenceText(made.says));
     if (!node.isEmpty()) pinToNode(made.act.edits.front().after, node.toStdString());
     edit(made.act);
-    if (!workspace_.view->draws(std::string(kind)))
-        notify(tr("The new %1 is not drawn here. The Application view shows it.")
-                   .arg(views::toQString(kind)));
 }
 
 void ObjectActs::editInSight(std::string_view kind, const cluster::EditObjects& what) {

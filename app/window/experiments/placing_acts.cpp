@@ -35,7 +35,9 @@ void PlacingActs::addPin(QMenu& menu, const QString& text, const Part& part,
 
 void PlacingActs::fillPartMenu(QMenu& menu, const Part& part, QPoint) {
     constexpr qsizetype mostWorkers = 30; // Beyond that, a person edits the nodeSelector.
-    if (!hasPods(part) || !views::canBePinned(workloadOfPart(part, *picture()).object)) return;
+    if (part.kind != Part::Kind::Pod ||
+        !views::canBePinned(workloadOfPart(part, *picture()).object))
+        return;
 
     QMenu* workers = menu.addMenu(kubectl(tr("Pin its workload to"), cluster::EditObjects{}));
     for (const cluster::MachinePicture& machine : picture()->machines)

@@ -27,7 +27,7 @@ private:
     views::WhatHappenedCard* card_;
     bool open_;
     std::vector<JudgedAction> listed_;
-    std::shared_ptr<const story::Story> chosen_; // That of the current row.
+    std::shared_ptr<const story::Story> chosen_; // The current row tells it.
     double listedAt_ = 0;                        // in movie time
     // The action whose row the person has gone back to. Later actions stay in the list.
     std::optional<int> visited_;

@@ -177,7 +177,7 @@ private Q_SLOTS:
         const QString span = match(caption(), R"(visits failed for (\d+ s))");
         QVERIFY2(!span.isEmpty() && chart.outage, qPrintable(caption()));
         QCOMPARE(chart.outage->text, "visits fail for " + span);
-        QCOMPARE(match(figuresOf(chart), R"((\d+) failed$)"), match(caption(), R"((\d+) failed)"));
+        QCOMPARE(match(figuresOf(chart), R"((\d+) failed$)"), match(caption(), R"((\d+) in all)"));
 
         const views::ChartData whole = app::chartOf(shop_.now(), {views::ChartScope::ControlPlane});
         for (const views::ChartLane& lane : whole.lanes)

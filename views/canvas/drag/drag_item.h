@@ -55,7 +55,7 @@ struct DraggedRecord {
     QString kind, ns, name;
     friend bool operator==(const DraggedRecord&, const DraggedRecord&) = default;
 };
-// That of etcd's leader.
+// etcd's leader wears it.
 struct Crown {
     friend bool operator==(const Crown&, const Crown&) = default;
 };

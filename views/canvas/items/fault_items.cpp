@@ -32,7 +32,7 @@ bool hasAmount(const cluster::FaultPicture& fault) {
 }
 
 double widthOfSlider(const Look& look) {
-    return 6.5 * look.px(12);
+    return 8.5 * look.px(12);
 }
 
 // The badge names its process where that has room. The tip always does.
@@ -217,7 +217,9 @@ bool FaultBadge::healsAt(const cluster::FaultPicture& fault, const QRectF& box, 
 }
 
 AmountScale scaleOf(cluster::FaultKind kind) {
-    return {cluster::info(kind).least, cluster::info(kind).most};
+    // A short slider could not be set finely over the whole range.
+    const cluster::FaultInfo& info = cluster::info(kind);
+    return {std::max(info.least, info.usual / 10), std::min(info.most, info.usual * 100)};
 }
 
 QString amountText(cluster::FaultKind kind, std::int64_t amount) {

@@ -179,6 +179,8 @@ void drawRoadNote(Drawing& d, const Item& item, const std::vector<diagram::Visit
     const double room = right - (hasBalancer ? plane->loadBalancer.right() : entrance) - 3 * px;
     const cluster::VisitSummary lately = picture.visits().lately;
     if (lately.failed == 0) {
+        if (!item.scene().pose().arrow.roads.empty()) return; // It would strike the words through.
+
         const std::int64_t perDot = diagram::visitsPerDot(picture);
         QStringList parts;
         if (isEntranceTaken(layout)) parts << visitorsText(picture);
