@@ -180,6 +180,15 @@ private Q_SLOTS:
         stage_.settle();
         QVERIFY(stage_.picture().machine("worker-3")->on);
 
+        stage_.session().act(cluster::PullCable{"worker-1"});
+        stage_.session().undo();
+        stage_.settle();
+        QVERIFY(stage_.picture().machine("worker-3")->on);
+        stage_.session().change(&app::Branches::switchTo, 0);
+        stage_.settle();
+        stage_.goTo(end);
+        stage_.trigger("tryAnotherWay");
+
         stage_.session().setSpeed(diagram::Pacing::Clock, 60);
         stage_.session().act(cluster::Drain{"worker-3"});
         QVERIFY(tests::waitWhileWorking(

@@ -1,6 +1,5 @@
 #include "views/gauge/amount_slider.h"
 
-#include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
 
 #include <QKeyEvent>
@@ -18,7 +17,8 @@ void drawSlider(Drawing& d, const QRectF& track, double part, Tone tone) {
 AmountSlider::AmountSlider(AmountScale scale, QWidget* parent)
     : QSlider(Qt::Horizontal, parent), scale_(std::move(scale)) {
     constexpr int restMs = 500;
-    setClickable(this);
+    setCursor(Qt::PointingHandCursor);
+    setFocusPolicy(Qt::StrongFocus);
     setRange(0, scale_.last());
     setPageStep(7);
 

@@ -220,7 +220,12 @@ Reply Actions::undoAct(std::uint64_t number) {
     MAQUETA_CHECK(taken);
     playhead_.rebuildFilmAfter(playhead_.film().movieAt(history_.now()));
     const history::Branch& own = journal.branches()[branch];
-    if (branch != 0 && own.undone == own.acts.size() && !lesson_.exercise())
+    // Where it was tried instead of an action of that very moment, the parent has done that
+    // already.
+    const std::vector<const history::Act*> ofParent = journal.path(own.parent);
+    const bool replacesAction =
+        own.inherited < ofParent.size() && ofParent[own.inherited]->at == at;
+    if (branch != 0 && own.undone == own.acts.size() && !lesson_.exercise() && !replacesAction)
         branches_.show(own.parent, at);
     return {.text = tr("Back to %1, before: %2.")
                         .arg(views::clockLabel(taken->at),

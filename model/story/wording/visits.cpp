@@ -20,6 +20,14 @@ bool isKeptFromDns(std::string_view caller, const Picture& now) {
     return pod && !pod->policies.empty() && now.health.lookups == cluster::Lookups::Work;
 }
 
+// The policy is named where that pod has only one.
+Sentence blockedAt(const cluster::PodPicture* pod) {
+    if (!pod || pod->policies.size() != 1)
+        return {MAQUETA_TEXT("Story", "a NetworkPolicy blocks them")};
+    return {MAQUETA_TEXT("Story", "the NetworkPolicy {policy} blocks them"),
+            {{"policy", pod->policies.front()}}};
+}
+
 // Empty unless the way to the pod was broken, slow or lossy.
 Sentence causeOnTheWay(const cluster::FlowStep<std::string_view>& step) {
     const char* pattern = "";
@@ -107,14 +115,12 @@ Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture&
     const cluster::PodPicture* pod = now.pod(ns, name);
     const base::SentenceFields fields{
         {"name", pod ? pod->workload : std::string(name.empty() ? step.to : name)},
-        {"policy", pod && pod->policies.size() == 1 ? pod->policies.front() : ""},
+
         {"node", std::string(step.machine)},
         {"service", std::string(base::cut(step.service, '/').second)}};
 
-    if (step.end == FlowEnd::NotLetIn && pod && pod->policies.size() == 1)
-        return {MAQUETA_TEXT("Story", "the NetworkPolicy {policy} blocks them"), fields};
-    if (step.end == FlowEnd::NotLetIn || step.end == FlowEnd::NotLetOut)
-        return {MAQUETA_TEXT("Story", "a NetworkPolicy blocks them")};
+    if (step.end == FlowEnd::NotLetIn) return blockedAt(pod);
+    if (step.end == FlowEnd::NotLetOut) return blockedAt(nullptr);
 
     const bool wentAstray = step.end != FlowEnd::NodeLost && (!pod || !pod->isFine());
     if (Sentence old = wentAstray ? causeInOldRules(now) : Sentence{}; !old.empty()) return old;

@@ -21,7 +21,7 @@ bool CableTool::isPlugged(const QString& machine) const {
     return shown && shown->plugged;
 }
 
-// A loose plug also snaps in anywhere on its machine.
+// A loose plug also snaps in anywhere on its machine, or on the network.
 bool CableTool::isInSocket() const {
     constexpr double reach = 22; // pixels
     const diagram::Road* cable = cableOf(scene(), machine_);
@@ -29,7 +29,8 @@ bool CableTool::isInSocket() const {
 
     const QRectF card = view().boxOf({.kind = Part::Kind::Machine, .machine = machine_});
     return QLineF(*plug_, toQt(cable->points.front())).length() * view().zoom() < reach ||
-           (!isPlugged(machine_) && card.contains(*plug_));
+           (!isPlugged(machine_) &&
+            (card.contains(*plug_) || toQt(scene().layout().highway).contains(*plug_)));
 }
 
 void CableTool::cancel() {

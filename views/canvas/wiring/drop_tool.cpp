@@ -166,7 +166,7 @@ QRect DropTool::bin() const {
     box.moveBottomRight(all.bottomRight());
     if (const QPoint on = view().mapFromScene(toQt(network).center());
         !network.empty() && all.contains(on))
-        box.moveCenter({box.center().x(), on.y()});
+        box.moveTop(std::max(all.top(), on.y() - box.height() / 2));
     return box;
 }
 
