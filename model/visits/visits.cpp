@@ -5,6 +5,7 @@
 
 #include "api/kinds/pod.h"
 #include "api/names.h"
+#include "machines/saved_state.h"
 #include "visits/day_curve.h"
 
 #include <algorithm>

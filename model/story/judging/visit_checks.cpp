@@ -1,6 +1,7 @@
 #include "story/judging/visit_checks.h"
 
 #include "base/strings.h"
+#include "story/plots.h"
 
 #include <algorithm>
 

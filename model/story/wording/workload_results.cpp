@@ -6,6 +6,7 @@
 #include "story/wording/findings.h"
 #include "story/wording/remedies.h"
 #include "story/words.h"
+#include "story/workload_pods.h"
 
 #include <algorithm>
 

@@ -10,6 +10,7 @@
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 #include <algorithm>
 #include <cmath>
