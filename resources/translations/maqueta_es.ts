@@ -29916,7 +29916,7 @@ GPL-3.0-or-later</translation>
         <translation>Probar otra forma</translation>
     </message>
     <message>
-        <source>Go back to just before this action, and compare what you do instead</source>
+        <source>Go back to before this action, and compare what you do then</source>
         <translation>Volver a justo antes de esta acción, y comparar lo que hagas en su lugar</translation>
     </message>
 </context>

@@ -7,8 +7,6 @@
 #include "views/canvas/controls/minimap.h"
 #include "views/canvas/controls/row_opener.h"
 #include "views/canvas/differences.h"
-#include "views/canvas/fleet/fleet_item.h"
-#include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/part_places.h"
 #include "views/canvas/shown_drawing.h"
@@ -351,20 +349,7 @@ QString CanvasView::spoken(const Part& part) const {
 void CanvasView::showPart(const Part& part) {
     setFocusedPart({});
     select({part});
-    QRectF box = boxOf(part);
-    const diagram::Layout& layout = scene_->layout();
-    if (const diagram::WorkerCard* tile =
-            box.isNull() || part.kind == Part::Kind::Machine ? tileBelow(*scene_, part) : nullptr) {
-        box = toQt(tile->box);
-        // A bar would hide the tile.
-        if (showsBars(layout.fleet
-                          ->pools[layout.fleet->poolOf[std::size_t(tile - layout.workers.data())]],
-                      zoom())) {
-            zoomBy(2 * diagram::smallestTile / box.width() / zoom());
-            pan(viewport()->rect().center() - mapFromScene(box.center()));
-        }
-    }
-    reveal(box);
+    zoom_->revealPart(part);
 }
 
 bool CanvasView::canShow(const Part& part) const {

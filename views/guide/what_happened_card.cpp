@@ -126,8 +126,7 @@ void WhatHappenedCard::fill() {
     explain_->setText(tr("Explain"));
     explain_->setToolTip(tr("Tell the story of this action step by step"));
     anotherWay_->setText(tr("Try another way"));
-    anotherWay_->setToolTip(
-        tr("Go back to just before this action, and compare what you do instead"));
+    anotherWay_->setToolTip(tr("Go back to before this action, and compare what you do then"));
     storyboard_->setText(tr("Storyboard…"));
     storyboard_->setToolTip(tr("Export this story as panels for a handout"));
 

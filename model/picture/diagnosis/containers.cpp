@@ -9,6 +9,7 @@
 #include "machines/containers/places.h"
 #include "node/pod/needs.h"
 #include "picture/diagnosis/diagnosis_maker.h"
+#include "shell/errno.h"
 
 #include <algorithm>
 
@@ -217,7 +218,8 @@ private:
     void ofCrash() const {
         const std::string log = endOfLog();
         quoteLog(log);
-        if (rest_.readOnlyRootFilesystem && base::contains(log, "Read-only file system")) {
+        if (rest_.readOnlyRootFilesystem &&
+            base::contains(log, shell::text(shell::Errno::ReadOnly))) {
             const std::string field = "/securityContext/readOnlyRootFilesystem";
             in_.blame(pointer_ + field,
                       {MAQUETA_TEXT(
@@ -234,7 +236,7 @@ private:
                               "The containers of a pod share their ports. Give each its own.")});
 
         const bool isOtherUser = rest_.runAs.user || api::readRest(*pod_.spec).runAs.user;
-        if (isOtherUser && base::contains(log, "Permission denied"))
+        if (isOtherUser && base::contains(log, shell::text(shell::Errno::Denied)))
             return in_.blame(
                 (rest_.runAs.user ? pointer_ : "") + "/securityContext/runAsUser",
                 {MAQUETA_TEXT(

@@ -176,7 +176,7 @@ PodsByWorkload suspectsIn(const Picture& picture) {
     for (const std::uint32_t index : table->unwell()) {
         const PodPicture& pod = picture.pods[index];
         // That a node's own system pods are lost with it is no news.
-        const bool isOfNode = pod.system && pod.workloadKind != "Deployment";
+        const bool isOfNode = pod.system && !api::info(pod.workloadKind).workload.scales();
         const bool mayFail = pod.look == PodLook::Unknown ? !isOfNode : bool(pod.trouble);
         if (mayFail && (suspects.size() < mostDiagnoses || suspects.contains(pod.workloadKey())))
             suspects[pod.workloadKey()].push_back(index);

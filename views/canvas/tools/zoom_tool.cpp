@@ -3,6 +3,8 @@
 #include "diagram/application/board.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/fleet/fleet_item.h"
+#include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/tools/list_scroller.h"
 #include "views/canvas/wiring/board_edits.h"
 
@@ -230,6 +232,23 @@ bool ZoomTool::eventFilter(QObject*, QEvent* event) {
         return false;
     default: return false;
     }
+}
+
+void ZoomTool::revealPart(const Part& part) {
+    const QRectF own = view().boxOf(part);
+    const diagram::WorkerCard* tile =
+        own.isNull() || part.kind == Part::Kind::Machine ? tileBelow(scene(), part) : nullptr;
+    if (!tile) return reveal(own);
+
+    const diagram::Layout& layout = scene().layout();
+    const QRectF box = toQt(tile->box);
+    const auto& pool =
+        layout.fleet->pools[layout.fleet->poolOf[std::size_t(tile - layout.workers.data())]];
+    if (showsBars(pool, view().zoom())) {
+        view().zoomBy(2 * diagram::smallestTile / box.width() / view().zoom());
+        view().pan(view().viewport()->rect().center() - view().mapFromScene(box.center()));
+    }
+    reveal(box);
 }
 
 } // namespace maqueta::views

@@ -26,6 +26,7 @@ public:
     void zoomTo(QPoint at, double scale);
     void pan(QPoint by);
     void reveal(const QRectF& box);
+    void revealPart(const Part& part); // Also zooms in, where a bar would hide its tile.
     void followExtent();
     void followResize();
 
