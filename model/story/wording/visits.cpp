@@ -67,8 +67,7 @@ Sentence lossToChangingPods(const LostVisits& lost) {
     else if (cause == LossCause::StoppingPod)
         pattern = MAQUETA_TEXT("Story", "{n} {n|visit|visits} failed at pods that were already "
                                         "stopping. A preStop sleep of 5 s prevents that.");
-    else
-        return {};
+    if (*pattern == 0) return {};
 
     // That sentence is about the whole time without a pod.
     if (const auto earlier = lost.before.find(cause);
