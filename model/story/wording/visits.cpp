@@ -123,9 +123,11 @@ Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture&
 
     const bool wentAstray = step.end != FlowEnd::NodeLost && (!pod || !pod->isFine());
     if (Sentence old = wentAstray ? causeInOldRules(now) : Sentence{}; !old.empty()) return old;
+
     if (const cluster::MachinePicture* node = pod ? now.machineAt(pod->machine) : nullptr;
         step.cause == LossCause::MachineDown && node && node->spec.name == step.machine)
         return {MAQUETA_TEXT("Story", "{name} on {node} does not answer"), fields};
+
     if (step.end == FlowEnd::NoDns && step.cause < LossCause::SlowLink)
         return {step.machine.empty() && isKeptFromDns(step.from, now)
                     ? MAQUETA_TEXT("Story", "a NetworkPolicy blocks the way to DNS")
@@ -139,6 +141,7 @@ Sentence causeOf(const cluster::FlowStep<std::string_view>& step, const Picture&
         return {MAQUETA_TEXT("Story", "at the Service {service}, {why}"),
                 fields,
                 {{"why", found->cause.plain}}};
+
     if (step.end == FlowEnd::NoName) return {MAQUETA_TEXT("Story", "{name} is not found"), fields};
     return {step.to.empty() ? MAQUETA_TEXT("Story", "no worker answers")
                             : MAQUETA_TEXT("Story", "they get no answer from {name}"),
