@@ -10,6 +10,7 @@
 #include "node/pod/needs.h"
 #include "picture/diagnosis/diagnosis_maker.h"
 #include "shell/errno.h"
+#include "base/check.h"
 
 #include <algorithm>
 
@@ -73,12 +74,13 @@ private:
         return rest_.command.empty() && !rest_.args.empty() ? "/args" : "/command";
     }
 
+    // Each cause that needs it was read from it.
     const api::ContainerStatus& status() const {
-        const auto* init = base::findBy(*pod_.status.initContainerStatuses,
-                                        &api::ContainerStatus::name, container_.name);
-        return init ? *init
-                    : *base::findBy(*pod_.status.containerStatuses, &api::ContainerStatus::name,
-                                    container_.name);
+        constexpr auto name = &api::ContainerStatus::name;
+        const auto* found = base::findBy(*pod_.status.initContainerStatuses, name, container_.name);
+        if (!found) found = base::findBy(*pod_.status.containerStatuses, name, container_.name);
+        MAQUETA_CHECK(found);
+        return *found;
     }
 
     // Returns the end of what its last failed run has printed.
