@@ -37,7 +37,7 @@ public:
     void build() {
         sort();
         frame_.sizeWorkers({.kubelet = true});
-        side_ = 11 * frame_.words + cardGap;
+        besideCards_ = side_ = 11 * frame_.words + cardGap;
         chooseGrids();
         makeRoomForPods();
         const double top = records();
@@ -96,6 +96,17 @@ private:
         return grid;
     }
 
+    // A second row would leave the workers no room, so the cards take the column while it is empty.
+    void takeColumnOfSnapshot(double least) {
+        const std::size_t count = controlPlanes_.size();
+        const CardGrid across = gridAcross(frame_.width(), count, least);
+        if (cpGrid_.columns >= count || across.columns < count || !frame_.picture.snapshots.empty())
+            return;
+
+        cpGrid_ = across;
+        besideCards_ = 0;
+    }
+
     void chooseGrids() {
         const std::size_t n = controlPlanes_.size(), s = stores_.size();
         const double widest = std::max(widestPlane, 26 * frame_.words);
@@ -107,6 +118,7 @@ private:
             // A smaller scale may have room for the wide cards, whose chips say more.
             if (n <= 3) frame_.giveUp(Fitting::CutsNames);
             cpGrid_ = rowsOf(n, free ? slimPlane : 12 * frame_.words + 36, widest, 4);
+            takeColumnOfSnapshot(12 * frame_.words + 36);
             cpGrid_.cellH = chipsAt + 4 + (members_ == stores_.size() ? 3 : 4) * (oneLine() + 1);
         } else {
             cpGrid_ = rowsOf(n, wide.cellW, widest, 3);
@@ -248,7 +260,7 @@ private:
     ControlPlaneCard cardAt(Box box, std::uint32_t machine, Point size) const {
         ControlPlaneCard card;
         card.machine = machine;
-        card.box = frame_.placed(box.movedBy({side_ / 2, 0}), machine);
+        card.box = frame_.placed(box.movedBy({besideCards_ / 2, 0}), machine);
         if (const Box& band = out_.records.box; !band.empty() && card.box.intersects(band))
             card.box.y = band.bottom() + cardGap;
         card.plane = {card.box.x, card.box.y, size.x, size.y};
@@ -399,7 +411,8 @@ private:
     Point planeSize_; // Of ControlPlaneCard::plane.
     CardGrid storeGrid_;
     bool slim_ = false;
-    double side_ = 0; // The width of the snapshot's column.
+    double side_ = 0;        // The width of the snapshot's column.
+    double besideCards_ = 0; // How much of it the cards leave free.
 };
 
 } // namespace
