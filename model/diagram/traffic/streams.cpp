@@ -210,15 +210,17 @@ private:
         for (const VisitLoss& loss : draft_.rates.losses)
             loses += loss.pod == index ? loss.perSecond : 0;
 
+        // A rate is that of the last seconds, when a lost machine may still have answered.
+        const bool isLost = isOutOfReach(picture_.machines[card.machine]);
         const bool isOpen = isEndpoint(draft_, pod), isVisited = entry_ || !callers_.empty();
-        if (loses > 0 && (isOpen || !isOutOfReach(picture_.machines[card.machine])))
+        if (loses > 0 && (isOpen || !isLost))
             addPodLabel(
                 draft_, index,
                 sketch_.say({MAQUETA_TEXT("Traffic", "{rate} lost"), {{"rate", rateText(loses)}}}),
                 failedText);
         else if (isOpen)
-            addPodLabel(draft_, index, isVisited ? rateText(gets) : pod.ip, boldText);
-        if (slot.name != PodName::Below || isOutOfReach(picture_.machines[card.machine])) return;
+            addPodLabel(draft_, index, isVisited && !isLost ? rateText(gets) : pod.ip, boldText);
+        if (slot.name != PodName::Below || isLost) return;
 
         const Road down{{{slot.at.x, card.proxy.bottom()}, slot.at - Point{0, slot.radius + 1}}};
         if (isOpen && isVisited && gets > 0)
