@@ -147,14 +147,27 @@ private:
         return lines;
     }
 
+    // A sum that is too wide breaks before its result.
+    std::vector<Line> withBrokenSum(std::vector<Line> lines) const {
+        if (lines.empty() || widthOf(lines.back()) <= inside_.w) return lines;
+
+        const std::string sum = lines.back().lead;
+        if (const std::size_t result = sum.find(" = "); result != sum.npos) {
+            lines.back().lead = sum.substr(0, result);
+            lines.push_back({sum.substr(result + 1)});
+        }
+        return lines;
+    }
+
     std::vector<Line> linesThatFit() const {
         const std::size_t room =
             std::max<std::size_t>(1,
                                   std::size_t((box_.h / draft_.em(1) - 0.15) / leastRecordLine)) -
             1;
         std::vector<Line> lines =
-            isTroubled() ? linesOfTrouble(room) : belowFacts(words_.lines, room);
-        if (lines.size() > room && words_.inOneLine) lines = belowFacts({*words_.inOneLine}, room);
+            isTroubled() ? linesOfTrouble(room) : belowFacts(withBrokenSum(words_.lines), room);
+        if (lines.size() > room && words_.inOneLine)
+            lines = belowFacts(withBrokenSum({*words_.inOneLine}), room);
 
         // An image is not worth a third line that would crowd the other two.
         const bool isCrowded =
