@@ -114,7 +114,10 @@ QRectF BoardZoom::fit(QSizeF room, double largest) {
         const double most =
             larger_ > 1 ? words / larger_ : std::min(largest, largestOfBoard) * words;
         scale = std::min(scaleToFitBoard(scene_.layout_.bounds, free), most);
-        keepTextReadable();
+
+        const bool isExportedSlide =
+            scene_.look_.presenting && !scene_.look_.stock; // It cannot scroll.
+        if (!isExportedSlide) keepTextReadable();
     }
 
     const QRectF all = toQt(scene_.layout_.bounds);
