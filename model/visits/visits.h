@@ -10,6 +10,9 @@ namespace maqueta::cluster {
 
 inline constexpr sim::Duration visitTimeout = sim::seconds(5); // For the whole answer.
 inline constexpr sim::Duration cpuPerAnswer = sim::milliseconds(5);
+// Returns the processor time of one answer. A program may state its own.
+sim::Duration costOfVisit(const node::Runtime& runtime, const node::PodRecord& pod,
+                          const node::ContainerRecord& server);
 
 // Returns how much longer than usual the pod's answers take.
 sim::Duration latenessOf(const node::PodRecord& record, sim::Time now);

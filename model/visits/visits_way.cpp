@@ -248,6 +248,13 @@ void Visits::atPod(Visit&& visit) {
     wait(std::move(visit), Visit::Stage::Works, *done);
 }
 
+sim::Duration costOfVisit(const node::Runtime& runtime, const node::PodRecord& pod,
+                          const node::ContainerRecord& server) {
+    const shell::Sandbox* inside = runtime.sandboxOf(pod);
+    const shell::ContainerState* program = inside ? inside->container(server.name) : nullptr;
+    return program && program->costOfVisit.ns > 0 ? program->costOfVisit : cpuPerAnswer;
+}
+
 // An answer takes processor time. What more visitors ask of a pod than its limit allows waits.
 std::optional<sim::Time> Visits::workOff(const Visit& visit, const node::PodRecord& record,
                                          const node::ContainerRecord& server) {
@@ -256,10 +263,7 @@ std::optional<sim::Time> Visits::workOff(const Visit& visit, const node::PodReco
     // Those who would give up before their turn cost nothing: so a pod uses no more than its limit,
     // and recovers as soon as fewer come.
     if (work.freeAt > visit.began + visitTimeout) return std::nullopt;
-    const shell::Sandbox* inside = w_.runtime(pod.machine).sandboxOf(record);
-    const shell::ContainerState* program = inside ? inside->container(server.name) : nullptr;
-    const sim::Duration cost =
-        program && program->costOfVisit.ns > 0 ? program->costOfVisit : cpuPerAnswer;
+    const sim::Duration cost = costOfVisit(w_.runtime(pod.machine), record, server);
     if (work.container.empty()) work.container = server.name;
     const std::int64_t limit =
         pod.pod->cpuLimit > 0 ? pod.pod->cpuLimit : w_.machine(pod.machine).spec.cpuMilli;
