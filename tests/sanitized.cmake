@@ -3,7 +3,7 @@
 # A second whole build, such as the preset asan, takes longer than all of continuous integration may.
 set(sanitized_folders fuzz server session saving)
 # These spend their time in the simulation.
-set(too_long "fuzz/wrong_types|session/(captions|drop_preview|lead_ins|lesson|past|reasons|typed_exercises)")
+set(too_long "fuzz/wrong_types|session/(action_commands|captions|drop_preview|lead_ins|lesson|past|reasons|typed_exercises)")
 set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
 
 # sanitize(NAME LIBRARY PATH... [EXCEPT PATTERN...]) compiles these sources with the options of that library.

@@ -1,5 +1,6 @@
 #include "app/course/grade_tables.h"
 
+#include "app/storage/spanish.h"
 #include "base/csv.h"
 #include "base/strings.h"
 
@@ -35,6 +36,35 @@ std::string csvRow(const lessons::Grade& grade, std::size_t questions) {
     const std::string lead = "not checked: ";
     const std::string& why = grade.error->message;
     return row + ',' + csvCell(why.starts_with(lead) ? why : lead + why);
+}
+
+// Says why each open goal has failed, and which rules were broken. Moodle reads it as HTML.
+std::string feedbackOn(const lessons::Lesson& lesson, const lessons::Grade& grade,
+                       lessons::Language language) {
+    if (!lesson.exercise) return {};
+    const auto say = [=](const base::Sentence& sentence) {
+        return language == lessons::Language::Spanish ? sentence.text(spanishPattern)
+                                                      : sentence.text();
+    };
+    const auto textOf = [&](const lessons::Goal& goal) {
+        return goal.text.empty() ? say(expectations::sentenceOf(goal.expectation))
+                                 : goal.text.in(language);
+    };
+
+    std::vector<std::string> lines;
+    const auto& goals = lesson.exercise->goals;
+    for (std::size_t i = 0; i < std::min(goals.size(), grade.goals.size()); ++i)
+        if (const lessons::Grade::Goal& verdict = grade.goals[i]; verdict.wasAsked && !verdict.met)
+            lines.push_back(say({MAQUETA_TEXT("Recording", "Not met: {goal} (at the end: {state})"),
+                                 {{"goal", textOf(goals[i])}, {"state", say(verdict.now)}}}));
+    for (std::size_t i = 0; i < lesson.exercise->rules.size(); ++i)
+        if (lessons::brokeRule(grade, i))
+            lines.push_back(say({MAQUETA_TEXT("Recording", "Broken rule: {goal}"),
+                                 {{"goal", textOf(lesson.exercise->rules[i])}}}));
+
+    return base::joined(lines, "<br>", [](const std::string& line) {
+        return base::replaced(base::replaced(line, "&", "&amp;"), "<", "&lt;");
+    });
 }
 
 } // namespace
@@ -100,9 +130,10 @@ std::string gradesToImport(const lessons::Lesson& lesson, const std::vector<less
         csv += "Student,ID,Section," + csvCell(lesson.title.in(wish.language)) +
                "\r\nPoints Possible,,," + pointsText(wish.maximum) + "\r\n";
     else if (spanish)
-        csv += "Identificador,Nombre completo,Calificación,Última modificación (calificación)\r\n";
+        csv += "Identificador,Nombre completo,Calificación,Última modificación (calificación),"
+               "Comentarios de retroalimentación\r\n";
     else
-        csv += "Identifier,Full name,Grade,Last modified (grade)\r\n";
+        csv += "Identifier,Full name,Grade,Last modified (grade),Feedback comments\r\n";
 
     for (const lessons::Grade& row : rows) {
         if (row.error || row.student.platform != wish.platform) continue;
@@ -114,7 +145,8 @@ std::string gradesToImport(const lessons::Lesson& lesson, const std::vector<less
             (spanish ? "Participante " : "Participant ") + row.student.id;
         // A dash is Moodle's own date for a grade that was never changed.
         using Cells = std::vector<std::string>;
-        csv += base::joined(moodle ? Cells{participant, name, grade, "-"}
+        csv += base::joined(moodle ? Cells{participant, name, grade, "-",
+                                           csvCell(feedbackOn(lesson, row, wish.language))}
                                    : Cells{name, row.student.id, "", grade},
                             ",");
         csv += "\r\n";

@@ -31,7 +31,7 @@ constexpr const char* lessonHelp = R"(Usage: maqueta lesson list [--format text|
                           --out SUBMISSION
        maqueta lesson grade LESSON SUBMISSION_OR_FOLDER... [--format F] [--maximum N]
                             [--with-uncertain] [--language en|es]
-       maqueta lesson export LESSON --to OUT [--language en|es] [--without-answers]
+       maqueta lesson export LESSON --to OUT [--language en|es] [--without-answers | --slides]
 
 Checks, grades and exports lessons and exercises without a window. LESSON is a .maqueta-lesson
 file, or the id of a built-in lesson.
@@ -56,17 +56,20 @@ grade   replays each submission from the start of the exercise and prints one ro
         cannot be graded, its row says why. Submissions are found by their content, in folders, zip
         and tar files. Other files get a row too, but do not count. The limit is 2,000 submissions
         In a download from Moodle, Canvas or Teams, each student has one row: the best attempt
-  --format F        text, csv or json; or moodle or canvas, to import into their gradebooks
+  --format F        text, csv or json; or moodle or canvas, to import into their gradebooks.
+                    Moodle's has feedback, which says why each goal failed
   --maximum N       the grade of a perfect submission, such as 10, or the points of the assignment
                     in Canvas (default: 100)
   --with-uncertain  also import the rows whose typed name does not confirm the ID in their path.
                     They are listed on standard error
   --language L      the language in which you use Moodle: en or es (default: en)
 
-export  writes OUT.html to watch in a browser, OUT.pdf as a teacher's sheet of two pages at most, or
-        OUT.maqueta-lesson without the solution, to give to the class
-  --language L      the language of the web page or the sheet: en or es (default: en)
+export  writes OUT.html to watch in a browser, OUT.pdf as a teacher's sheet of two pages at most,
+        OUT.gif, .mp4 or .webm as a film of at most 20 minutes, or OUT.maqueta-lesson without the
+        solution, to give to the class
+  --language L      the language of the export: en or es (default: en)
   --without-answers the sheet is for the class
+  --slides          the .pdf has one slide for each step
 
 Limits: a submission above 64 MiB, 30 s of processor time or 768 MiB of memory is not checked. A
 zip that you name may have 1 GiB. One in a folder may hold 500 files and 256 MiB, and one inside
@@ -326,14 +329,23 @@ int exportLesson(const Lesson& lesson, const Arguments& arguments, WriteLessonPa
     const auto to = arguments.value("--to");
     const std::string language = arguments.value("--language").value_or("en");
     if (!to) return wrongLessonUsage("export: --to is missing: name the file to write");
-    const bool withAnswers = !arguments.has("--without-answers");
-    if (!withAnswers && !manifest::endsIn(*to, {".pdf"}))
-        return wrongLessonUsage("export: --without-answers is for a .pdf");
-    if (manifest::endsIn(*to, {".html", ".htm", ".pdf"}))
-        return writePage ? writePage(lesson, *to, language, withAnswers)
+    const bool isForClass = arguments.has("--without-answers"),
+               hasSlides = arguments.has("--slides");
+    if (isForClass && hasSlides)
+        return wrongLessonUsage("export: give --without-answers or --slides, not both");
+    if ((isForClass || hasSlides) && !manifest::endsIn(*to, {".pdf"}))
+        return wrongLessonUsage(hasSlides ? "export: --slides is for a .pdf"
+                                          : "export: --without-answers is for a .pdf");
+
+    const LessonPdf pdf = hasSlides    ? LessonPdf::Slides
+                          : isForClass ? LessonPdf::ClassSheet
+                                       : LessonPdf::TeachersSheet;
+    if (manifest::endsIn(*to, {".html", ".htm", ".pdf", ".gif", ".mp4", ".webm"}))
+        return writePage ? writePage(lesson, *to, language, pdf)
                          : wrongLessonUsage("export: pictures are not part of this build");
     if (!manifest::endsIn(*to, {lessons::fileEnding}))
-        return wrongLessonUsage("export: --to must end in .html, .pdf or .maqueta-lesson");
+        return wrongLessonUsage(
+            "export: --to must end in .html, .pdf, .gif, .mp4, .webm or .maqueta-lesson");
     const base::Status saved = saveLesson(lessons::forClass(lesson), *to);
     return saved ? success : complain(saved.error(), workFailed);
 }
@@ -346,8 +358,10 @@ base::Result<Arguments> argumentsOf(const std::string& verb,
             words, {{"--format"}, {"--language"}, {"--maximum"}, {"--with-uncertain", false}});
     if (verb == "check") return Arguments::parse(words, {{"--verbose", false}});
     if (verb == "export")
-        return Arguments::parse(
-            words, {outputOption("--to"), {"--language"}, {"--without-answers", false}});
+        return Arguments::parse(words, {outputOption("--to"),
+                                        {"--language"},
+                                        {"--without-answers", false},
+                                        {"--slides", false}});
     if (verb == "try")
         return Arguments::parse(words, {inputOption("--script"),
                                         {"--solution", false},

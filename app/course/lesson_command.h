@@ -5,9 +5,12 @@
 
 namespace maqueta::app {
 
+// What a .pdf of a lesson is.
+enum class LessonPdf : std::uint8_t { TeachersSheet, ClassSheet, Slides };
+
 // Returns the exit status. Only a build with the window can draw a page.
 using WriteLessonPage = int (*)(const lessons::Lesson& lesson, const std::string& path,
-                                const std::string& language, bool withAnswers);
+                                const std::string& language, LessonPdf pdf);
 using CheckLessonPictures = std::vector<lessons::Finding> (*)(const lessons::Lesson& lesson);
 
 int lessonCommand(const std::vector<std::string>& words, WriteLessonPage writePage = nullptr,

@@ -66,9 +66,10 @@ Appearance (--subject and --only also apply to the text formats, except .yaml):
 
   --theme T       light or dark (default: light)
   --language L    en or es (default: en)
-  --subject S     a view: control-plane (the default), workloads, traffic, application or store
-                  (inside etcd). Or a figure: architecture (who talks to whom) or storyboard (the
-                  last action, in three or four panels)
+  --subject S     a view: control-plane (the default), workloads, traffic, application, store
+                  (inside etcd) or worker (inside the one that --only names, or the first). Or a
+                  figure: architecture (who talks to whom) or storyboard (the last action, in three
+                  or four panels)
   --only NAME     draw only this machine or pod (NAMESPACE/NAME); can be repeated. If --subject
                   lacks a named machine, the control-plane view is used
   --view X,Y,W,H  draw only this rectangle, measured in pixels at 100 %
@@ -229,12 +230,17 @@ views::ExportOutcome exportAsPage(Player& player, const views::ExportSource& sou
     return views::exportWebPage(page, wish.options, wish.path, platform::replaceFile);
 }
 
+void openWorker(Player& player, const ExportWish& wish) {
+    if (wish.options.subject == cluster::Subject::Worker && !wish.only.empty())
+        player.moments().setWorker(wish.only.front());
+}
+
 // Writes the file, and says on standard error what it lacks.
 int writeExport(const views::ExportSource& source, ExportWish& wish,
                 const document::Document& document) {
     auto only = partsCalled(wish.only, *source.frame.picture);
     if (!only) return complain(only.error(), workFailed);
-    wish.options.only = *std::move(only);
+    if (wish.options.subject != cluster::Subject::Worker) wish.options.only = *std::move(only);
     if (base::Status known = checkNamespaces(source.frame, wish.options); !known)
         return complain(known.error(), workFailed);
     if (const QString unused = views::unmatchedText(source.frame, wish.options, false);
@@ -246,6 +252,7 @@ int writeExport(const views::ExportSource& source, ExportWish& wish,
     if (wish.plays()) {
         const auto played = filmPlayer(document, wish.film);
         if (!played) return complain(played.error(), workFailed);
+        openWorker(**played, wish);
         (*played)->moments().setScope(source.frame.picture->scope);
         outcome = views::infoOf(wish.format).pixels
                       ? exportFilm(**played, wish.options, wish.film, wish.format, wish.path)
@@ -299,6 +306,7 @@ base::Status addFrame(document::Document document, const HeadlessPlan& plan,
                       history::History history, views::ExportSource& source, ExportWish& wish) {
     ProgressLine line("preparing the picture");
     Player player(std::move(document), plan.configuration, std::move(history), std::ref(line));
+    openWorker(player, wish);
     player.moments().setSubject(wish.options.subject);
     player.moments().setScope(scopeFor(wish, player.history().world()));
     source.frame = player.moment()->frame;

@@ -310,7 +310,7 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
                                                    : cluster::Subject::ControlPlane;
     if (!named)
         return Error{.message = "--subject is control-plane, workloads, traffic, application, "
-                                "store, architecture or storyboard, not \"" +
+                                "store, worker, architecture or storyboard, not \"" +
                                 subject + "\""};
     options.subject = *named;
     const bool application = *named == cluster::Subject::Application;

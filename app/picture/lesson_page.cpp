@@ -1,11 +1,13 @@
 #include "app/picture/lesson_page.h"
 
 #include "app/console/arguments.h"
+#include "app/picture/lesson_film.h"
 #include "app/picture/offscreen_application.h"
 #include "app/platform/files.h"
 #include "app/playback/lessons/lesson_stops.h"
 #include "views/canvas/words.h"
 #include "views/export/report/lesson_sheet.h"
+#include "views/export/slides.h"
 #include "views/lessons/lesson_words.h"
 #include "views/style/texts.h"
 
@@ -106,6 +108,32 @@ QString onlyLanguageOf(const lessons::Lesson& lesson) {
     return lesson.title.es.empty() ? "en" : lesson.title.en.empty() ? "es" : "";
 }
 
+// A slide has only the caption for a question's answers, and for the task.
+void putIntoCaption(WebStep& step) {
+    if (step.isTask) step.bold = step.heading;
+    if (step.question) step.frame.caption.rest = views::answersInLine(step.question->answers);
+}
+
+views::ExportOutcome exportAs(const lessons::Lesson& lesson, const QString& file, LessonPdf pdf) {
+    const auto failed = [](const QString& why) {
+        return views::ExportOutcome{views::ExportOutcome::Kind::Failed, why};
+    };
+    const views::FormatInfo& info = *views::formatOfFile(file);
+    if (const QString lacks = views::whyNotWritten(info); !lacks.isEmpty()) return failed(lacks);
+    if (info.pixels) return exportLessonFilm(lesson, info.format, file);
+
+    auto page = lessonPage(lesson);
+    if (!page) return failed(views::errorText(page.error()));
+    if (info.format != views::PictureFormat::Pdf)
+        return views::exportWebPage(*page, {}, file, platform::replaceFile);
+    if (pdf != LessonPdf::Slides)
+        return views::exportLessonSheet(*page, pdf == LessonPdf::TeachersSheet, file,
+                                        platform::replaceFile);
+
+    for (WebStep& step : page->steps) putIntoCaption(step);
+    return views::exportSlides(*page, {}, file, platform::replaceFile);
+}
+
 } // namespace
 
 base::Result<views::WebPage> lessonPage(const lessons::Lesson& lesson, lessons::Stop stop) {
@@ -122,15 +150,9 @@ base::Result<views::WebPage> lessonPage(const lessons::Lesson& lesson, lessons::
 }
 
 int writeLessonPage(const lessons::Lesson& lesson, const std::string& path,
-                    const std::string& language, bool withAnswers) {
+                    const std::string& language, LessonPdf pdf) {
     const OffscreenApplication application(language);
-    const auto page = lessonPage(lesson);
-    if (!page) return complain(page.error(), workFailed);
-    const QString file = QString::fromStdString(path);
-    const views::ExportOutcome outcome =
-        file.endsWith(".pdf", Qt::CaseInsensitive)
-            ? views::exportLessonSheet(*page, withAnswers, file, platform::replaceFile)
-            : views::exportWebPage(*page, {}, file, platform::replaceFile);
+    const views::ExportOutcome outcome = exportAs(lesson, QString::fromStdString(path), pdf);
     const ExitStatus status =
         outcome.kind == views::ExportOutcome::Kind::Done ? success : workFailed;
     if (outcome.why.isEmpty()) return status;

@@ -2,6 +2,7 @@
 // solution, no hint, and nothing of how the stage was prepared.
 #pragma once
 
+#include "app/course/lesson_command.h"
 #include "lessons/performance.h"
 
 namespace maqueta::views {
@@ -14,9 +15,9 @@ namespace maqueta::app {
 base::Result<views::WebPage> lessonPage(const lessons::Lesson& lesson,
                                         lessons::Stop stop = nullptr);
 
-// For the command line: a path that ends in .pdf gets the sheet. Returns the exit status.
+// For the command line: the path's ending chooses the format. Returns the exit status.
 // `language` is "en" or "es".
 int writeLessonPage(const lessons::Lesson& lesson, const std::string& path,
-                    const std::string& language, bool withAnswers);
+                    const std::string& language, LessonPdf pdf);
 
 } // namespace maqueta::app

@@ -44,15 +44,34 @@ std::unique_ptr<views::Sheet> slideOf(const views::Frame& frame, cluster::Subjec
         frame, {.subject = subject, .caption = false, .presented = true, .words = words});
 }
 
+constexpr double paintedScale = 0.5;
+
 QImage paint(views::Sheet& slide) {
-    constexpr double scale = 0.5;
-    QImage image(views::presentedSize * scale, QImage::Format_RGB32);
+    QImage image(views::presentedSize * paintedScale, QImage::Format_RGB32);
     image.fill(Qt::white);
 
     QPainter painter(&image);
-    painter.scale(scale, scale);
+    painter.scale(paintedScale, paintedScale);
     slide.draw(painter, {});
     return image;
+}
+
+// The other lines may be folded away.
+QStringList markedCodeOf(const views::Frame& frame) {
+    if (!frame.code) return {};
+
+    QStringList lines{QString::fromStdString(frame.code->command.title)};
+    for (const code::Panel* panel : {&frame.code->manifest, &frame.code->command})
+        for (const std::size_t line : panel->marked)
+            lines << QString::fromStdString(panel->lines[line]);
+    return lines;
+}
+
+bool hasMarkedRow(const views::Frame& frame, const views::Part& part) {
+    const auto namesIt = [&](std::size_t line) {
+        return frame.code->command.lines[line].starts_with(part.object.name.toStdString() + ' ');
+    };
+    return frame.code && std::ranges::any_of(frame.code->command.marked, namesIt);
 }
 
 // The view itself may mark a part: as an open record, or on the way of a step or a request.
@@ -85,7 +104,8 @@ std::vector<std::string> unmarkedOf(std::vector<std::string> eye, const LessonSt
     const auto withStep = slideOf(frame, stop.subject);
     const views::CanvasScene* scene = withStep->placedScene().scene;
     std::erase_if(eye, [&](const std::string& name) {
-        return scene && marksItself(*scene, views::partNamed(name));
+        const views::Part part = views::partNamed(name);
+        return hasMarkedRow(frame, part) || (scene && marksItself(*scene, part));
     });
     if (eye.empty()) return eye;
 
@@ -113,11 +133,7 @@ public:
                               "does not mark."),
                  stop, QString::fromStdString(part));
 
-        std::vector<views::Written> words;
-        paint(*slideOf(stop.moment->frame, stop.subject, &words));
-        views::SentenceEvidence evidence{stop.moment->frame, {}, settings_};
-        for (const views::Written& word : words)
-            if (!word.shown.isEmpty()) evidence.painted << word.wanted;
+        const views::SentenceEvidence evidence = evidenceAt(stop);
 
         const QString painted = evidence.painted.join(u' ');
         QStringList lacking = unprovenIn(lesson_.beats[stop.beat], evidence);
@@ -137,6 +153,34 @@ public:
     std::vector<lessons::Finding> notes;
 
 private:
+    // What Maqueta itself would say of the step is true, whether it is painted or not.
+    views::SentenceEvidence evidenceAt(const LessonStop& stop) const {
+        const views::Frame& frame = stop.moment->frame;
+        views::SentenceEvidence evidence{frame, markedCodeOf(frame), settings_};
+        if (frame.step)
+            for (const base::Sentence* own : {&frame.step->says, &frame.step->why})
+                evidence.settings += views::numbersIn(QString::fromStdString(own->text()));
+
+        std::vector<views::Written> words;
+        const auto slide = slideOf(frame, stop.subject, &words);
+        paint(*slide);
+        const auto [scene, toSheet] = slide->placedScene();
+        for (const views::Written& word : words) {
+            if (word.shown.isEmpty()) continue;
+
+            evidence.painted << word.wanted;
+            for (const cluster::MachinePicture& machine : frame.picture->machines) {
+                const QString name = QString::fromStdString(machine.spec.name);
+                const QRectF card =
+                    scene ? scene->boxOf({.kind = views::Part::Kind::Machine, .machine = name})
+                          : QRectF();
+                if (toSheet.mapRect(card).contains(word.ink.center() / paintedScale))
+                    evidence.onMachines[name] << word.wanted;
+            }
+        }
+        return evidence;
+    }
+
     static bool hasNumbersOf(const QString& text, const QString& claim) {
         const QSet<QString> numbers = views::numbersIn(claim);
         return numbers.size() == 1 && views::numbersIn(text).contains(numbers);

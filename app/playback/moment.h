@@ -72,6 +72,7 @@ struct JudgedAction {
     QString title;
     QString verdict;
     views::Caption conclusion;
+    QString command = {};
 };
 
 struct Moment {

@@ -1,6 +1,7 @@
 #include "app/playback/moment_maker.h"
 
 #include "app/playback/told_write.h"
+#include "picture/worker_picture.h"
 #include "story/ways.h"
 #include "story/words.h"
 #include "views/canvas/words.h"
@@ -67,13 +68,16 @@ void MomentMaker::tell(Moment& moment) {
     else
         narrator_.tell(moment, director, says());
     if (lesson_) frame.focus = lesson_->focus(told, movie_);
-    if (lesson_) lesson_->drawOver(frame, told);
+
     // A lesson's sentence has the arrow of the story, where that tells the same beat.
     if (told && told->step && !frame.asks && !lesson_->isLeft()) frame.step = told->step;
     frame.messages = false;
     frame.teaches = lesson_ && !lesson_->isLeft();
     told = frame.teaches ? addLeadInOfLesson(frame, told) : addLeadIn(moment, told);
+    if (lesson_) lesson_->drawOver(frame, playhead_.told());
+    if (frame.teaches) lesson_->addCode(frame, frame.leadsIn() ? told : playhead_.told());
     if (!frame.teaches) calmCaption(moment);
+    if (says() == Narrator::Says::All) commands_.addTo(moment, history_);
     if (told && !frame.asks && says() != Narrator::Says::NoCauses) addChoice(frame, *told);
     if (frame.story && !frame.step && !frame.choice && says() == Narrator::Says::All)
         addRefusal(frame);
@@ -174,6 +178,18 @@ void MomentMaker::addChoice(views::Frame& frame, const diagram::Director::Told& 
 
 void MomentMaker::setSubject(cluster::Subject subject) {
     if (subject == cluster::Subject::Store) storeQuery_.emplace();
+    if (subject == cluster::Subject::Worker && !worker_) worker_.emplace();
+}
+
+void MomentMaker::addWorker(const Moment& moment, cluster::Picture& picture) const {
+    const bool isOfLesson = moment.lesson.subject == cluster::Subject::Worker;
+    if (!worker_ && !isOfLesson) return;
+
+    const diagram::Director::Told* told =
+        moment.frame.leadsIn() ? lookahead_.director().leadingAt(movie_) : playhead_.told();
+    picture.worker = cluster::workerPictureOf(history_.world(), picture,
+                                              isOfLesson ? lesson_->workerAt(told, picture)
+                                                         : worker_.value_or(""));
 }
 
 void MomentMaker::addStore(Moment& moment, cluster::Picture& picture) {
@@ -329,6 +345,7 @@ std::shared_ptr<Moment> MomentMaker::moment() {
     }
     if (lesson_) out->lesson = lessonStateAt(frame);
     addStore(*out, *picture);
+    addWorker(*out, *picture);
     if (run_.exercise_ && run_.exercise_->begun())
         out->exercise = run_.exercise_->state(history_, playhead_.rests());
     const history::Journal& journal = history_.journal();

@@ -1,6 +1,7 @@
 // Builds a Moment, the snapshot of a player's state that is handed to the window's thread.
 #pragma once
 
+#include "app/playback/action_commands.h"
 #include "app/playback/lessons/lesson_run.h"
 #include "app/playback/narrator.h"
 #include "app/playback/shared_lists.h"
@@ -27,6 +28,8 @@ public:
     // Chooses what the etcd view shows. Without a query, moments contain no data for that view
     // unless a lesson needs it.
     void setStoreQuery(std::optional<cluster::StoreQuery> query) { storeQuery_ = std::move(query); }
+    // The same for the inside of a worker. An empty name stands for the first one.
+    void setWorker(std::optional<std::string> name) { worker_ = std::move(name); }
     // Makes moments contain the data that an export of this view needs.
     void setSubject(cluster::Subject subject);
     cluster::Picture wholePicture() { return pictures_.makeWhole(history_.world()); }
@@ -44,6 +47,7 @@ private:
     bool isClosed(const cluster::RequestLeg& request) const;
     sim::Time trailBegin() const;
     void tell(Moment& moment);
+    void addWorker(const Moment& moment, cluster::Picture& picture) const;
     void addStore(Moment& moment, cluster::Picture& picture);
     const diagram::Director::Told* addLeadIn(Moment& moment,
                                              const diagram::Director::Told* told) const;
@@ -72,6 +76,8 @@ private:
     sim::Time closedRequest_ = sim::Time::never(); // The start of the hidden request.
     cluster::PictureMaker pictures_;
     std::optional<cluster::StoreQuery> storeQuery_;
+    std::optional<std::string> worker_;
+    ActionCommands commands_;
     cluster::StorePictureMaker stores_;
     application::GraphMaker graphs_;
     SharedLists lists_;

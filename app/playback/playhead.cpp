@@ -421,7 +421,7 @@ void Playhead::stepForward() {
     if ((inLesson() || isAnswered) && pauseAt_ && *pauseAt_ > movie_) return;
     if (isAnswered && !lesson_->isBeforeAnswer(told())) {
         lesson_->endAnswer();
-        return pause();
+        if (!inLesson()) return pause();
     }
 
     if (inLesson() && stepAtQuestion()) return;

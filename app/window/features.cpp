@@ -9,6 +9,7 @@
 #include "app/window/containers/container_commands.h"
 #include "app/window/containers/file_editors.h"
 #include "app/window/course/browser/course_connections.h"
+#include "app/window/course/code_panels.h"
 #include "app/window/course/exercise/exercise_connections.h"
 #include "app/window/course/recording/recording_connections.h"
 #include "app/window/course/results/results_connections.h"
@@ -46,6 +47,7 @@ void addFeatures(Workspace& workspace) {
     new ContainerCommands(workspace);
     new FileEditors(workspace);
     auto* course = new CourseConnections(workspace);
+    new CodePanels(workspace);
     new ExerciseConnections(workspace, *course);
     new RecordingConnections(workspace, *course);
     new ResultsConnections(workspace, *course);

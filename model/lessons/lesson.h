@@ -63,6 +63,15 @@ struct Question {
     bool hidesPods = false; // It asks about the state of the pods, so each is drawn as "?".
 };
 
+// What a step puts on the code panels (lesson_code.h).
+struct StepCode {
+    std::string manifest = {};           // Its object, named as a part.
+    std::vector<std::string> marks = {}; // JSON pointers into it (code/manifest_panel.h).
+    std::string command = {};
+
+    friend bool operator==(const StepCode&, const StepCode&) = default;
+};
+
 struct ScriptBeat {
     std::string id;
     // The first such beat after the one before is told. Its globs may hold {fields} of beats that
@@ -77,11 +86,12 @@ struct ScriptBeat {
     sim::Duration restsAfter;
     // Parts of the canvas: "machine worker-4". One may have a label: "pod default/web-1 = app=web".
     std::vector<std::string> eye;
-    std::vector<std::string> open; // The records that are opened, named as in `eye`.
+    std::vector<std::string> open; // The records or the worker that are opened, named as in `eye`.
     bool closesOthers = false;     // Also an update then opens no row.
     Words bold;
     Words rest;
     std::vector<Words> shows; // The sentence relies on these texts of its picture.
+    StepCode code;
     std::optional<Question> question;
     std::optional<cluster::Subject> subject; // It comes to the front at this beat.
 };
@@ -172,6 +182,7 @@ struct Lesson {
     Words note; // said once beside the film
     // What its film is seen best with in front.
     cluster::Subject subject = cluster::Subject::ControlPlane;
+    bool buildsUp = false; // The architecture has a part from the first step that points at it.
     Stage stage;
     std::vector<ScriptAct> acts;
     std::vector<ScriptBeat> beats;

@@ -143,6 +143,7 @@ void scriptBeatFields(FieldIo& io, ScriptBeat& beat) {
     io.field(brief("open"), beat.open);
     io.field(brief("closesOthers"), beat.closesOthers);
     io.list(brief("shows"), beat.shows, languageFields, mostHints);
+    codeFields(io, beat.code);
     wordsField(io, "rest", beat.rest);
     wordsField(io, "bold", beat.bold);
     io.need(!beat.bold.empty() || !beat.rest.empty(), "bold");
@@ -254,6 +255,7 @@ void lessonFields(FieldIo& io, Lesson& lesson) {
     std::optional subject = lesson.subject;
     knownSubjectField(io, subject);
     lesson.subject = subject.value_or(lesson.subject);
+    io.field(brief("buildsUp"), lesson.buildsUp);
     io.object("stage", lesson.stage, stageFields);
     io.list(brief("beats"), lesson.beats, scriptBeatFields, mostBeats);
     io.list(brief("acts"), lesson.acts, scriptActFields, mostActs);
@@ -269,6 +271,13 @@ void lessonFields(FieldIo& io, Lesson& lesson) {
 void languageFields(FieldIo& io, Words& words) {
     io.field(brief("en"), words.en);
     io.field(brief("es"), words.es);
+}
+
+void codeFields(FieldIo& io, StepCode& code) {
+    io.field(brief("manifest"), code.manifest);
+    io.field(brief("marks"), code.marks);
+    io.field(brief("command"), code.command);
+    io.need(code.marks.empty() || !code.manifest.empty(), "manifest");
 }
 
 void momentFields(FieldIo& io, sim::Time& at) {

@@ -11,6 +11,7 @@ using document::FieldIo;
 using document::required;
 
 void languageFields(FieldIo& io, Words& words);
+void codeFields(FieldIo& io, StepCode& code);
 void momentFields(FieldIo& io, sim::Time& at);
 // Returns the name in the file, which may be that of no view.
 std::string subjectField(FieldIo& io, std::optional<cluster::Subject>& subject);

@@ -1,6 +1,7 @@
 #include "lessons/performance.h"
 
 #include "lessons/exercise/start.h"
+#include "lessons/lesson_code.h"
 #include "machines/options.h"
 #include "picture/picture.h"
 
@@ -41,6 +42,7 @@ public:
         while (restsAt_ && !lesson_.exercise)
             if (Status status = goOn(); !status) return status.error();
         if (Status status = comeToTurn(); !status) return status.error();
+        code_.reserveRoom(out_);
         return Start{std::move(out_), std::move(world_), std::move(values_)};
     }
 
@@ -93,6 +95,7 @@ private:
         if (Status status = setStage(); !status) return status;
         playing_ = true;
         awaitNextBeat();
+        out_.introCode = *code_.ofStep({}, {}, world_);
         const base::Sentence place{MAQUETA_TEXT("Refusals", "the first sentence")};
         Status status = fill(lesson_.introBold, out_.introBold, place);
         return status.ok() ? fill(lesson_.introRest, out_.introRest, place) : status;
@@ -161,6 +164,7 @@ private:
 
     Status act(cluster::Intervention what) {
         const std::uint64_t number = out_.acts.size() + 1;
+        if (playing_) code_.note(what, world_);
         if (Status status = world_.apply(what, number, *this); !status)
             return wrong(cluster::sentenceOf(what), sentenceOf(status.error()));
         what.isBuiltIn = lesson_.isBuiltIn;
@@ -275,6 +279,7 @@ private:
         restsAt_.reset();
         if (script.restsAfter.ns > 0) restsAt_ = record.at + script.restsAfter;
 
+        code_.beginStep(script);
         const Status status = fillLastBeat();
         next_.reset();
         awaitNextBeat();
@@ -291,6 +296,7 @@ private:
         beat.rest = script.rest;
         beat.shows = script.shows;
         beat.question = script.question;
+        beat.codeWish = script.code;
 
         Status status;
         const auto words = [&](Words& text) {
@@ -306,6 +312,9 @@ private:
         std::ranges::for_each(beat.eye, part);
         std::ranges::for_each(beat.open, part);
         std::ranges::for_each(beat.shows, words);
+        part(beat.codeWish.manifest);
+        part(beat.codeWish.command);
+        if (status.ok()) status = addCode(beat, beatPlace(index));
         if (!beat.question) return status;
 
         words(beat.question->text);
@@ -315,6 +324,17 @@ private:
             part(answer.part);
         }
         return status;
+    }
+
+    // A marked line lights up its object, unless the step points elsewhere. What a step lacks at
+    // its own moment may be there when it rests.
+    Status addCode(PerformedBeat& beat, const base::Sentence& place) {
+        if (beat.eye.empty() && !beat.codeWish.marks.empty()) beat.eye = {beat.codeWish.manifest};
+
+        auto code = code_.ofStep(beat.codeWish, beat.eye, world_);
+        if (!code) return restsAt_ ? Status() : wrong(place, sentenceOf(code.error()));
+        beat.code = *std::move(code);
+        return {};
     }
 
     Status fill(const Words& from, Words& to, const base::Sentence& place) {
@@ -335,6 +355,7 @@ private:
     std::optional<std::size_t> next_; // It stays until an act is done or a beat is found.
     std::deque<Record> records_;
     Values values_;
+    LessonCode code_{lesson_};
     std::optional<cluster::BeatPattern> pattern_; // It recognises the awaited beat.
     int passing_ = 0;                             // So many more of them pass before it.
     std::optional<Record> matched_;               // It has come, and is told a little later.

@@ -3,6 +3,7 @@
 // window plays, a test performs as well, and both get the same.
 #pragma once
 
+#include "code/code.h"
 #include "lessons/lesson.h"
 
 #include <atomic>
@@ -24,6 +25,8 @@ struct PerformedBeat {
     Words rest;
     std::vector<Words> shows;
     std::optional<Question> question;
+    StepCode codeWish;
+    code::Code code;
 };
 
 struct Performance {
@@ -33,6 +36,7 @@ struct Performance {
     cluster::RecordSeq introSeq = 0; // of the first record after that
     Words introBold;
     Words introRest;
+    code::Code introCode;
     std::vector<PerformedBeat> beats;
     sim::Time turn;          // An exercise's student begins here, after all acts and beats.
     std::string fingerprint; // of the world at the last beat or act

@@ -36,6 +36,7 @@ namespace maqueta::cluster {
 class PodTable;
 class World;
 struct StorePicture;
+struct WorkerPicture;
 
 struct ProcessPicture {
     network::ProcessId id;
@@ -178,8 +179,9 @@ struct Picture {
     QueuePicture queue; // of the scheduler in charge
     // Indices of the machines, by name; where it does not fit them they are looked through.
     std::shared_ptr<const NamesOfMachines> machineNames;
-    std::shared_ptr<const PodTable> podTable;  // podTableOf() reads it.
-    std::shared_ptr<const StorePicture> store; // Null unless somebody looks inside etcd.
+    std::shared_ptr<const PodTable> podTable;    // podTableOf() reads it.
+    std::shared_ptr<const StorePicture> store;   // Null unless somebody looks inside etcd.
+    std::shared_ptr<const WorkerPicture> worker; // The same for a worker.
 
     // Where somebody of that name stands; -1 when nobody does.
     std::int32_t machineIndex(std::string_view name) const;

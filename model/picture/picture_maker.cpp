@@ -12,6 +12,7 @@
 #include "controllers/autoscaling/node_groups.h"
 #include "controllers/autoscaling/scale_rules.h"
 #include "controllers/controller_manager.h"
+#include "picture/autoscaler_load.h"
 #include "picture/diagnosis/diagnosis_maker.h"
 #include "picture/health_maker.h"
 #include "picture/traffic_picture_maker.h"
@@ -196,6 +197,10 @@ private:
                 scaler.measuredFrom = memory->measuredFrom;
                 scaler.awaitsNewPods = !memory->measuredSince;
                 addWait(scaler, *memory, state.options.horizontal.downscaleStabilization);
+                if (!w_.traffic()->groups.empty())
+                    scaler.visitsToGrow =
+                        visitsToGrow(w_, picture_, scaler, state.options.horizontal.tolerance)
+                            .value_or(0);
             }
         }
     }

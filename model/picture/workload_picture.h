@@ -140,6 +140,7 @@ struct AutoscalerPicture {
     // Its stabilization window for scaling down, if it has one of its own or is waiting.
     std::optional<sim::Duration> shrinkWindow = {};
     std::optional<sim::Time> waitsUntil = {}; // Set while fewer pods would do.
+    double visitsToGrow = 0;                  // See autoscaler_load.h. It is 0 without visitors.
 
     // Prefers `lastSum` just after scaling, when the autoscaler's status still lags behind.
     const std::string& latestUse() const {

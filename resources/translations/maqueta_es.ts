@@ -1461,6 +1461,10 @@
         <source>reserved</source>
         <translation>reservado</translation>
     </message>
+    <message>
+        <source>{cpu} CPU · {memory}</source>
+        <translation>{cpu} CPU · {memory}</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>
@@ -2446,6 +2450,18 @@
     <message>
         <source>your request waits</source>
         <translation>tu petición espera</translation>
+    </message>
+    <message>
+        <source>more lines: %1</source>
+        <translation>líneas más: %1</translation>
+    </message>
+    <message>
+        <source>columns with only &lt;none&gt;: %1</source>
+        <translation>columnas solo con &lt;none&gt;: %1</translation>
+    </message>
+    <message>
+        <source>more columns: %1</source>
+        <translation>columnas más: %1</translation>
     </message>
 </context>
 <context>
@@ -4756,6 +4772,22 @@
     <message>
         <source>I saw</source>
         <translation>He visto</translation>
+    </message>
+    <message>
+        <source>a lesson&apos;s film may take %1 minutes at most</source>
+        <translation>la película de una lección puede durar %1 minutos como máximo</translation>
+    </message>
+    <message>
+        <source>Inside a worker</source>
+        <translation>Dentro de un worker</translation>
+    </message>
+    <message>
+        <source>The picture shows the containers and the images of one worker.</source>
+        <translation>La imagen muestra los contenedores y las imágenes de un worker.</translation>
+    </message>
+    <message>
+        <source>The picture shows which parts of the cluster talk to each other.</source>
+        <translation>La imagen muestra qué partes del clúster hablan entre sí.</translation>
     </message>
 </context>
 <context>
@@ -7173,10 +7205,6 @@
         <translation>{n} más, {unwell} en espera o con fallos</translation>
     </message>
     <message>
-        <source>{n} × {use} ÷ {aim} = {product}, raised to {to}</source>
-        <translation>{n} × {use} ÷ {aim} = {product}; sube a {to}</translation>
-    </message>
-    <message>
         <source>also used by {names}</source>
         <translation>también de {names}</translation>
     </message>
@@ -7211,6 +7239,10 @@
     <message>
         <source>was rev {n}</source>
         <translation>era rev {n}</translation>
+    </message>
+    <message>
+        <source>{n} × {use} ÷ {aim} = {product}, but at least {to}</source>
+        <translation>{n} × {use} ÷ {aim} = {product}, pero al menos {to}</translation>
     </message>
 </context>
 <context>
@@ -9081,16 +9113,16 @@
         <translation>experimento %1</translation>
     </message>
     <message>
-        <source>Right, %1: %2</source>
-        <translation>Correcto, %1: %2</translation>
+        <source>Right, %1. %2</source>
+        <translation>Correcto, es la %1. %2</translation>
     </message>
     <message>
-        <source>Not quite. It is %1: %2</source>
-        <translation>No exactamente. Es la %1: %2</translation>
+        <source>Not quite, it is %1. %2</source>
+        <translation>No, es la %1. %2</translation>
     </message>
     <message>
-        <source>The answer is %1: %2</source>
-        <translation>La respuesta es la %1: %2</translation>
+        <source>It is %1. %2</source>
+        <translation>Es la %1. %2</translation>
     </message>
 </context>
 <context>
@@ -11368,6 +11400,14 @@
         <source>The step of the marker at {time} does not come in this run. Move or remove the marker.</source>
         <translation>El paso del marcador de {time} no llega en esta ejecución. Mueve o quita el marcador.</translation>
     </message>
+    <message>
+        <source>Not met: {goal} (at the end: {state})</source>
+        <translation>Sin cumplir: {goal} (al final: {state})</translation>
+    </message>
+    <message>
+        <source>Broken rule: {goal}</source>
+        <translation>Regla incumplida: {goal}</translation>
+    </message>
 </context>
 <context>
     <name>RecordingWords</name>
@@ -11509,6 +11549,10 @@
     <message>
         <source>To fix: %1</source>
         <translation>Por arreglar: %1</translation>
+    </message>
+    <message>
+        <source>YAML of %1, marked lines: %2</source>
+        <translation>YAML de %1, líneas marcadas: %2</translation>
     </message>
 </context>
 <context>
@@ -13348,6 +13392,14 @@
     <message>
         <source>not valid JSON: {why}</source>
         <translation>no es JSON válido: {why}</translation>
+    </message>
+    <message>
+        <source>{file} has no field {field}</source>
+        <translation>{file} no tiene el campo {field}</translation>
+    </message>
+    <message>
+        <source>the cluster has no &quot;{name}&quot; then</source>
+        <translation>el clúster no tiene «{name}» en ese momento</translation>
     </message>
 </context>
 <context>
@@ -23088,6 +23140,97 @@
     </message>
 </context>
 <context>
+    <name>Worker</name>
+    <message>
+        <source>of {limit}</source>
+        <translation>de {limit}</translation>
+    </message>
+    <message>
+        <source>no limit</source>
+        <translation>sin límite</translation>
+    </message>
+    <message>
+        <source>throttled</source>
+        <translation>frenado</translation>
+    </message>
+    <message>
+        <source>{n} {n|restart|restarts}</source>
+        <translation>{n} {n|reinicio|reinicios}</translation>
+    </message>
+    <message>
+        <source>not started yet</source>
+        <translation>aún no ha arrancado</translation>
+    </message>
+    <message>
+        <source>waits for its image</source>
+        <translation>espera su imagen</translation>
+    </message>
+    <message>
+        <source>Registry</source>
+        <translation>Registry</translation>
+    </message>
+    <message>
+        <source>outside the cluster</source>
+        <translation>fuera del clúster</translation>
+    </message>
+    <message>
+        <source>looks after the pods</source>
+        <translation>cuida de los pods</translation>
+    </message>
+    <message>
+        <source>writes the Services&apos; rules</source>
+        <translation>escribe las reglas de los Services</translation>
+    </message>
+    <message>
+        <source>Container</source>
+        <translation>Contenedor</translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation>CPU</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Memoria</translation>
+    </message>
+    <message>
+        <source>Images</source>
+        <translation>Imágenes</translation>
+    </message>
+    <message>
+        <source>{n} more {n|container|containers}</source>
+        <translation>{n} {n|contenedor|contenedores} más</translation>
+    </message>
+    <message>
+        <source>{n} {n|other image|other images}</source>
+        <translation>{n} {n|imagen|imágenes} más</translation>
+    </message>
+    <message>
+        <source>use</source>
+        <translation>uso</translation>
+    </message>
+    <message>
+        <source>limit</source>
+        <translation>límite</translation>
+    </message>
+    <message>
+        <source>has no record</source>
+        <translation>no tiene registro</translation>
+    </message>
+    <message>
+        <source>{part} of {size} MB</source>
+        <translation>{part} de {size} MB</translation>
+    </message>
+    <message>
+        <source>{size} MB</source>
+        <translation>{size} MB</translation>
+    </message>
+    <message>
+        <source>its request</source>
+        <translation>su request</translation>
+    </message>
+</context>
+<context>
     <name>WorkloadForms</name>
     <message>
         <source>Image</source>
@@ -25608,6 +25751,10 @@ GPL-3.0-or-later</translation>
         <source>remove a marker</source>
         <translation>quitar un marcador</translation>
     </message>
+    <message>
+        <source>mark lines</source>
+        <translation>marcar líneas</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::PlacingActs</name>
@@ -26944,6 +27091,18 @@ GPL-3.0-or-later</translation>
         <source>Inside etcd</source>
         <translation>Dentro de etcd</translation>
     </message>
+    <message>
+        <source>Inside a worker</source>
+        <translation>Dentro de un worker</translation>
+    </message>
+    <message>
+        <source>Architecture</source>
+        <translation>Arquitectura</translation>
+    </message>
+    <message>
+        <source>Look inside</source>
+        <translation>Ver por dentro</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::VisitorsGauge</name>
@@ -26961,6 +27120,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Comes later</source>
         <translation>Viene después</translation>
+    </message>
+    <message>
+        <source>The command is copied.</source>
+        <translation>Comando copiado.</translation>
     </message>
 </context>
 <context>
@@ -27713,6 +27876,21 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Click to highlight everything with %1.</source>
         <translation>Haz clic para resaltar todo lo que tiene %1.</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::views::CodeView</name>
+    <message>
+        <source>Copy</source>
+        <translation>Copiar</translation>
+    </message>
+    <message>
+        <source>Manifest</source>
+        <translation>Manifiesto</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>Comando</translation>
     </message>
 </context>
 <context>
@@ -29806,6 +29984,10 @@ GPL-3.0-or-later</translation>
         <source>since %1</source>
         <translation>desde %1</translation>
     </message>
+    <message>
+        <source>From about %1 a second, the autoscaler adds a pod of %2.</source>
+        <translation>Desde unas %1 por segundo, el autoescalador añade un pod de %2.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::views::WaysTable</name>
@@ -29918,6 +30100,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Go back to before this action, and compare what you do then</source>
         <translation>Volver a justo antes de esta acción, y comparar lo que hagas en su lugar</translation>
+    </message>
+    <message>
+        <source>Copy the command</source>
+        <translation>Copiar el comando</translation>
     </message>
 </context>
 <context>
@@ -30242,6 +30428,14 @@ GPL-3.0-or-later</translation>
     <message>
         <source>More remarks are shown at their lines.</source>
         <translation>Hay más avisos en sus líneas.</translation>
+    </message>
+    <message>
+        <source>Show these lines</source>
+        <translation>Mostrar estas líneas</translation>
+    </message>
+    <message>
+        <source>The class sees this manifest, with the selected lines marked.</source>
+        <translation>La clase ve este manifiesto, con las líneas seleccionadas marcadas.</translation>
     </message>
 </context>
 <context>

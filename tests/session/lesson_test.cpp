@@ -187,7 +187,8 @@ private Q_SLOTS:
         QCOMPARE(player.moment()->lesson.answers.size(), 3);
         QCOMPARE(player.moment()->lesson.answers[1].part.machine, QStringLiteral("worker-2"));
         player.lesson().answer(0);
-        QCOMPARE(player.moment()->frame.caption.bold, "Not quite. It is B: worker-2");
+        QCOMPARE(player.moment()->frame.caption.bold,
+                 "Not quite, it is B. worker-2 has the most free room.");
         QVERIFY(playUntil(player, beat(5), false) >= 0);
         // Whoever goes step by step keeps the pace after an answer.
         player.stepBack();

@@ -4,11 +4,13 @@
 #include "app/course/course.h"
 #include "app/picture/lesson_picture_check.h"
 #include "app/playback/player.h"
+#include "app/window/course/code_panels.h"
 #include "app/window/frame/view_commands.h"
 #include "test_program.h"
 #include "tests/lessons/performed_lesson.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/lessons/lesson_offers.h"
+#include "views/lessons/sentence_check.h"
 #include "window/shape/painting_judge.h"
 #include "window/word_checks.h"
 
@@ -28,6 +30,7 @@ class PresentedLessonsTest : public tests::WordChecks {
         window.captionStrip()->setCaption(moment.frame.caption);
         if (moment.lesson.subject) stage_.canvas()->setSubject(*moment.lesson.subject);
         stage_.canvas()->setFrame(moment.frame);
+        window.findChild<app::CodePanels*>()->setMoment(moment);
         for (int depth = 0; depth < 3; ++depth)
             QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         window.captionStrip()->grab();
@@ -186,7 +189,36 @@ private Q_SLOTS:
         const QString notes = notesOn(lesson).join("; ");
         QVERIFY2(notes.contains("7 pods") && notes.contains("1 of 3"), qPrintable(notes));
     }
+
+    void aPictureThatSaysTheOppositeIsFound_data() {
+        QTest::addColumn<QString>("sentence");
+        QTest::addColumn<QString>("painted");
+        QTest::newRow("direction") << "Baja a 3 pods."
+                                   << "sube a 3";
+        QTest::newRow("record") << "web has a record."
+                                << "/registry/deployments/default/web deleted";
+        QTest::newRow("ready") << "The container is killed in web."
+                               << "3 of 3 Ready";
+        QTest::newRow("power") << "worker-1 has no power."
+                               << "10/s";
+    }
+    void aPictureThatSaysTheOppositeIsFound() {
+        QFETCH(QString, sentence);
+        QFETCH(QString, painted);
+        const auto& [lesson, performance] = tests::performedLesson("deployment-replicaset-pod");
+        const std::vector<app::LessonStop> stops = *app::stopsOf(lesson, performance);
+        views::Frame frame = std::ranges::find(stops, 3u, &app::LessonStop::beat)->moment->frame;
+        auto picture = std::make_shared<cluster::Picture>(*frame.picture);
+        for (cluster::MachinePicture& machine : picture->machines) machine.on = false;
+        frame.picture = picture;
+
+        QCOMPARE(views::unprovenIn(sentence, {frame, {}, {}}), QStringList());
+        QCOMPARE(
+            views::unprovenIn(sentence, {frame, {painted}, {}, {{"worker-1", {painted}}}}).size(),
+            1);
+    }
 };
 
 MAQUETA_TEST(PresentedLessonsTest)
 #include "presented_lessons_test.moc"
+#include "views/lessons/sentence_check.h"

@@ -10,6 +10,7 @@
 #include "views/canvas/object_ids.h"
 #include "views/canvas/traffic/traffic_focus.h"
 #include "views/canvas/workloads/grid_focus.h"
+#include "views/code/code_painter.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -22,7 +23,11 @@ namespace maqueta::views {
 
 namespace {
 
-constexpr QSizeF slideAboveCaption(1280, 618);
+// What a slide leaves to the diagram, beside its caption and its code.
+QSizeF roomOnSlide(const Frame& frame) {
+    return QSizeF(1280, 618).shrunkBy(
+        marginsFor(frame.code ? frame.code->room : code::Room(), presentedCodePx));
+}
 
 // The machine that the story's action names, and those of its step.
 std::vector<std::string> toldMachinesOf(const Frame& frame) {
@@ -264,7 +269,7 @@ void CanvasScene::fitWords() {
 
 std::optional<cluster::Role> CanvasScene::arriving(const DragItem& item) const {
     const auto role = newMachineOf(item);
-    if (frame_.options().subject == cluster::Subject::Store) return {};
+    if (frame_.options().subject >= cluster::Subject::Store) return {};
     return role && judgeDrop(item, {}, picture()).accepted ? role : std::nullopt;
 }
 
@@ -434,8 +439,8 @@ void CanvasScene::fitSlideInto(QSizeF room) {
     if (!look_.presenting || !hasButtons_) return;
 
     // The sides of a comparison share the width, so each has its own layout.
-    const double fitting = std::min(room.width() / slideAboveCaption.width(),
-                                    room.height() / slideAboveCaption.height());
+    const double fitting = std::min(room.width() / roomOnSlide(frame_).width(),
+                                    room.height() / roomOnSlide(frame_).height());
     look_.slide = frame_.compared ? wholeSlide_ : std::min(wholeSlide_, fitting);
 }
 
@@ -443,7 +448,8 @@ void CanvasScene::fitSlideInto(QSizeF room) {
 diagram::Room CanvasScene::roomIn(QSizeF pixels, double largest) const {
 
     QSizeF size = pixels / look_.slide;
-    if (look_.presenting && hasButtons_) size = QSizeF(size.toSize()).boundedTo(slideAboveCaption);
+    if (look_.presenting && hasButtons_)
+        size = QSizeF(size.toSize()).boundedTo(roomOnSlide(frame_));
 
     Look unscaled = look_;
     unscaled.slide = 1;

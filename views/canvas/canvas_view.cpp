@@ -258,8 +258,6 @@ Part CanvasView::partAt(QPoint viewportPoint) const {
     return moving ? moving : scene_->partAt(mapToScene(viewportPoint));
 }
 
-// --- zoom
-
 QRectF CanvasView::seen() const {
     return mapToScene(viewport()->rect()).boundingRect();
 }
@@ -280,6 +278,10 @@ diagram::Room CanvasView::room() const {
 
 double CanvasView::zoom() const {
     return transform().m11();
+}
+
+bool CanvasView::isFitted() const {
+    return zoom_->fitted();
 }
 
 bool CanvasView::keepsItsSizeIn(int width) const {
@@ -327,8 +329,6 @@ void CanvasView::showEvent(QShowEvent* event) {
     QGraphicsView::showEvent(event);
     refit();
 }
-
-// --- focus among the parts
 
 QVector<Part> CanvasView::parts() const {
     return scene_->empty() ? QVector<Part>{} : scene_->walk();
@@ -381,8 +381,6 @@ bool CanvasView::focusNextPrevChild(bool next) {
     setFocusedPart(stops[at]);
     return true;
 }
-
-// --- tools
 
 void CanvasView::arm(const DragItem& item) {
     drops_->arm(item);
@@ -460,8 +458,6 @@ CanvasTool* CanvasView::offer(bool (CanvasTool::*handler)(const Event&), const E
         if ((tool->*handler)(event)) return tool;
     return nullptr;
 }
-
-// --- events
 
 void CanvasView::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton) return;

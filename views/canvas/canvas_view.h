@@ -67,6 +67,7 @@ public:
     // What is in sight, in units of the scene, and how many pixels one of them has.
     QRectF seen() const;
     double zoom() const;
+    bool isFitted() const; // Nobody has zoomed or panned since it was fitted.
     CanvasChoices choices() const;
     double wider() const;       // The units of its board are so much wider than usual.
     diagram::Room room() const; // What it shows was laid out for this room.

@@ -85,6 +85,22 @@ bool drawFlowing(Drawing& d, const Caption& caption, const QRectF& room) {
     return whole;
 }
 
+// It stands behind the sentence, as far as it fits.
+void drawCommandBehind(Drawing& d, const QString& command, const QRectF& room) {
+    constexpr qsizetype leastLetters = 24;
+    const Words words{.px = std::max(leastPx, std::round(0.5 * room.height())),
+                      .ink = d(Tone::Ink),
+                      .mono = true};
+    const double pad = 0.5 * words.px;
+    const auto most = qsizetype((room.width() - 2 * pad) / d.width(QStringLiteral("m"), words));
+    if (command.isEmpty() || most < std::min(leastLetters, command.size())) return;
+
+    const QString shown = command.size() <= most ? command : command.left(most - 1) + u'…';
+    d.box({room.topLeft(), QSizeF(d.width(shown, words) + 2 * pad, room.height())}, pad / 2,
+          d(Tone::Road));
+    d.label({room.x() + pad, room.center().y()}, shown, words);
+}
+
 Tone stepDiscTone(std::optional<story::Outcome> outcome) {
     using enum story::Outcome;
     if (!outcome) return Tone::Ink;
@@ -131,11 +147,16 @@ bool drawCaption(Drawing& d, const Caption& caption, QRectF room) {
         shrinkToFit(d, caption.bold, says, room.width() - marked, std::max(leastPx, 0.24 * high));
     const bool whyFits =
         shrinkToFit(d, caption.rest, why, room.width(), std::max(leastPx, 0.2 * high));
-    if (why.px < 0.26 * high && drawRunningOn(d, caption, room, says, why, why.px)) return true;
+    const bool runsOn = why.px < 0.26 * high && (caption.command.isEmpty() || !whyFits);
+    if (runsOn && drawRunningOn(d, caption, room, says, why, why.px)) return true;
     if (!saysFits || !whyFits) return drawFlowing(d, caption, room);
     why.px = std::min(why.px, says.px);
     const bool alone = caption.rest.isEmpty();
-    drawSays(d, caption, {room.x(), room.y() + (alone ? 0.5 : 0.33) * high}, says);
+    const double y = room.y() + (alone ? 0.5 : 0.33) * high;
+    drawSays(d, caption, {room.x(), y}, says);
+    drawCommandBehind(d, caption.command,
+                      {QPointF(room.x() + widthOfSays(d, caption, says) + says.px, y - 0.21 * high),
+                       QPointF(room.right(), y + 0.21 * high)});
     if (!alone) d.label({room.x(), room.y() + 0.77 * high}, caption.rest, why);
     return true;
 }

@@ -2,6 +2,7 @@
 // nothing with the world; a window, an export and a test draw the same frame the same way.
 #pragma once
 
+#include "code/code.h"
 #include "diagram/layout/layout.h"
 #include "diagram/motion/cast.h"
 #include "diagram/motion/film.h"
@@ -29,6 +30,7 @@ struct Caption {
     qsizetype actorAt = 0, actorLength = 0;     // The name in `bold` that is marked.
     std::optional<story::Outcome> outcome = {}; // Only a story's conclusion has one.
     api::ObjectId diagnosed = {}; // The caption tells of its diagnosis, if it has one.
+    QString command = {};         // It does what the step tells of.
 
     friend bool operator==(const Caption&, const Caption&) = default;
 };
@@ -70,6 +72,8 @@ struct Frame {
     QVector<Part> spokenOf = {}; // By a lesson's last sentence. It stays during a question.
     QVector<Part> opened = {};   // A lesson's step opens these records.
     QVector<Part> closed = {};   // It closes those of these that it does not open.
+    QVector<Part> unbuilt = {};  // A lesson has not added these to the architecture yet.
+    std::shared_ptr<const code::Code> code = {};   // Of a lesson's step. It may be null.
     QVector<std::pair<Part, QString>> labels = {}; // A lesson writes them beside these parts.
     std::shared_ptr<const diagram::LayoutOptions>
         layout;                 // positions that a person gave; may be none

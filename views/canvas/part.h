@@ -43,6 +43,11 @@ struct Part {
 
     friend bool operator==(const Part&, const Part&) = default;
     explicit operator bool() const { return kind != Kind::None; }
+
+    // A process without a machine stands for all of its kind.
+    Part everywhere() const {
+        return kind == Kind::Process ? Part{.kind = kind, .process = process} : *this;
+    }
 };
 
 inline Part objectPart(const ObjectReference& object) {

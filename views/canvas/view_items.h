@@ -11,6 +11,8 @@ void addView(SceneItems& items, const diagram::ControlPlaneLayout& plane);
 void addView(SceneItems& items, const diagram::WorkloadsLayout& grid);
 void addView(SceneItems& items, const diagram::TrafficLayout& traffic);
 void addView(SceneItems& items, const diagram::StoreLayout& store);
+void addView(SceneItems& items, const diagram::WorkerLayout& worker);
+void addView(SceneItems& items, const diagram::ArchitectureLayout& architecture);
 void addView(SceneItems& items, const diagram::ApplicationLayout& application);
 
 void addNetwork(SceneItems& items);

@@ -3,6 +3,7 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/caption_painter.h"
 #include "views/canvas/words.h"
+#include "views/code/code_painter.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -69,7 +70,9 @@ public:
             size_ = {std::max(leastSide, int(std::ceil(source_.width() * zoom))),
                      std::max(leastSide, int(std::ceil(source_.height() * zoom + strip)))};
         }
-        page_ = QRectF(0, 0, size_.width(), std::max(1.0, size_.height() - strip));
+        above_ = QRectF(0, 0, size_.width(), std::max(1.0, size_.height() - strip));
+        page_ = above_ -
+                marginsFor(frame.code && isWhole() ? frame.code->room : code::Room(), codePx());
         if (isWhole()) {
             const CanvasScene::Fit fit =
                 scene_.fitInto(page_.size(), options.presented ? CanvasScene::largestPresented
@@ -87,8 +90,9 @@ public:
 
     QSizeF size() const override { return size_; }
     PlacedScene placedScene() const override {
-        return {&scene_,
-                QTransform::fromScale(scale_, scale_).translate(-source_.x(), -source_.y())};
+        return {&scene_, QTransform::fromTranslate(page_.x(), 0)
+                             .scale(scale_, scale_)
+                             .translate(-source_.x(), -source_.y())};
     }
 
     bool draw(QPainter& painter, const Progress& progress) override {
@@ -100,15 +104,17 @@ public:
         if (!all) return false;
         const Look look{.theme = options_.theme};
         Drawing d(painter, look);
+        drawCode(d);
+
         // An animation runs at changing speeds, so it shows the model's time.
         constexpr double clockRoom = 72;
         const Words clock{.px = 14, .ink = d(Tone::InkSoft), .align = Qt::AlignRight, .mono = true};
-        const QPointF clockAt(size_.width() - 12, hasStrip_ ? (page_.bottom() + size_.height()) / 2
+        const QPointF clockAt(size_.width() - 12, hasStrip_ ? (above_.bottom() + size_.height()) / 2
                                                             : size_.height() - 12);
         const auto drawClock = qScopeGuard([&] {
             if (options_.film) d.label(clockAt, clockLabel(frame_.picture->now, 1), clock);
         });
-        const QRectF strip(0, page_.bottom(), size_.width(), size_.height() - page_.bottom());
+        const QRectF strip(0, above_.bottom(), size_.width(), size_.height() - above_.bottom());
         if (!hasStrip_ && !options_.transparent) painter.fillRect(strip, d(Tone::Canvas));
         if (!hasStrip_) return true;
 
@@ -126,13 +132,25 @@ public:
             if (!scene_.shows(part) || !box.intersects(source_)) continue;
             const QString words = scene_.spoken(part);
             parts.push_back({words.isEmpty() ? partName(part) : words,
-                             {(box.topLeft() - source_.topLeft()) * scale_, box.size() * scale_},
-                             isFocused(part)});
+                             placedScene().toSheet.mapRect(box), isFocused(part)});
         }
         return parts;
     }
 
 private:
+    double codePx() const { return options_.presented ? presentedCodePx : 15; }
+
+    void drawCode(Drawing& d) const {
+        const QRectF manifest(0, 0, page_.x(), page_.height());
+        const QRectF command(0, page_.bottom(), above_.width(), above_.bottom() - page_.bottom());
+        if (!options_.transparent)
+            for (const QRectF& area : {manifest, command})
+                d.painter().fillRect(area, d(Tone::Canvas));
+
+        if (!manifest.isEmpty()) drawManifest(d, frame_.code->manifest, manifest, codePx());
+        if (!command.isEmpty()) drawCommand(d, frame_.code->command, command, codePx());
+    }
+
     // A slide of a story has the clock of an animation, and all else of a still picture.
     Look lookAt(double scale) const {
         return {.theme = options_.theme,
@@ -144,11 +162,8 @@ private:
                 .film = options_.film && !options_.presented};
     }
 
-    // A process without a machine stands for all of its kind.
     bool isFocused(const Part& part) const {
-        Part everywhere = part;
-        if (part.kind == Part::Kind::Process) everywhere.machine.clear();
-        return frame_.focus.contains(part) || frame_.focus.contains(everywhere);
+        return frame_.focus.contains(part) || frame_.focus.contains(part.everywhere());
     }
     bool isWhole() const { return options_.view.isNull() && options_.only.isEmpty(); }
     QRectF wanted() const {
@@ -184,7 +199,8 @@ private:
     CanvasScene scene_;
     QSize size_;
     QRectF source_;
-    QRectF page_;
+    QRectF above_; // All but the caption.
+    QRectF page_;  // The diagram's part of that.
     double scale_ = 1;
     bool hasStrip_ = false;
 };

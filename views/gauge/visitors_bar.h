@@ -32,7 +32,7 @@ private:
     void showRate();
 
     QWidget* knob_;
-    QLabel *name_, *rate_;
+    QLabel *name_, *rate_, *growth_;
     AmountSlider* slider_;
     Gauge *gauge_, *otherGauge_;
 };

@@ -14,6 +14,8 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
     , title_(newNamed<QLabel>("heading", this))
     , close_(newButton("cross", this))
     , list_(newNamed<QListWidget>("story", this))
+    , command_(plainLabel("command", this, true))
+    , copy_(newButton("copyCommand", this))
     , explain_(newButton("explain", this))
     , anotherWay_(newButton("anotherWay", this))
     , storyboard_(newButton("storyboard", this)) {
@@ -22,6 +24,9 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
     room.setVerticalStretch(1);
     setSizePolicy(room);
     close_->setText("×");
+
+    command_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    command_->setContentsMargins(5, 2, 0, 0);
     list_->setFrameShape(QFrame::NoFrame);
     list_->setWordWrap(true);
     list_->setItemDelegate(new StoryRowDelegate(rows_, list_));
@@ -34,9 +39,16 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
 
     auto* head = newRow(nullptr, {5, 0, 0, 1}, 4, {{title_, 1}, close_});
     newColumn(this, {3, 4, 3, 3}, 0,
-              {head, {list_, 1}, newRow({explain_, storyboard_}, 0), anotherWay_});
+              {head,
+               {list_, 1},
+               command_,
+               copy_,
+
+               newRow({explain_, storyboard_}, 0),
+               anotherWay_});
     for (QToolButton* button : {explain_, anotherWay_, storyboard_})
         button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    connect(copy_, &QToolButton::clicked, this, &WhatHappenedCard::copyWanted);
     connect(explain_, &QToolButton::clicked, this, &WhatHappenedCard::explanationWanted);
     connect(anotherWay_, &QToolButton::clicked, this, &WhatHappenedCard::anotherWayWanted);
     connect(storyboard_, &QToolButton::clicked, this, &WhatHappenedCard::storyboardWanted);
@@ -62,6 +74,20 @@ void WhatHappenedCard::setRows(const QVector<StoryRow>& rows, int current, bool 
     fill();
     // A verdict that changes must not take the list from under the pointer.
     if (moves || !list_->underMouse()) scrollToCurrent();
+}
+
+void WhatHappenedCard::setCommand(const QString& command) {
+    constexpr qsizetype mostLetters = 66; // Three lines.
+    QString shown = command.size() <= mostLetters ? command : command.left(mostLetters - 1) + u'…';
+    shown.replace(" --",
+                  QStringLiteral(" -\u2060-\u2060")); // A line does not end in a flag's dashes.
+    if (command_->text() == shown && command_->isHidden() == command.isEmpty()) return;
+
+    command_->setText(shown);
+    command_->setToolTip(paragraphAsIs(command));
+    command_->setHidden(command.isEmpty());
+    copy_->setHidden(command.isEmpty());
+    scrollToCurrent();
 }
 
 void WhatHappenedCard::setTelling(bool telling) {
@@ -123,6 +149,8 @@ void WhatHappenedCard::fill() {
     title_->setText(accessibleName());
     list_->setAccessibleName(accessibleName());
     close_->setAccessibleName(tr("Close"));
+    command_->setFont(panelMono(12));
+    copy_->setText(tr("Copy the command"));
     explain_->setText(tr("Explain"));
     explain_->setToolTip(tr("Tell the story of this action step by step"));
     anotherWay_->setText(tr("Try another way"));

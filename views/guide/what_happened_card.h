@@ -18,6 +18,7 @@ public:
     explicit WhatHappenedCard(QWidget* parent = nullptr);
 
     void setRows(const QVector<StoryRow>& rows, int current, bool offersStoryboard);
+    void setCommand(const QString& command); // Of the current row. It may be empty.
     // While a story is told, its earlier steps give way to the rows of unfinished actions.
     void setTelling(bool telling);
     const QVector<StoryRow>& rows() const { return rows_; }
@@ -28,7 +29,8 @@ Q_SIGNALS:
     void foldWanted(int row);
     void closeWanted();
     void storyboardWanted();
-    // Both are about the current row.
+    // These are about the current row.
+    void copyWanted();
     void explanationWanted();
     void anotherWayWanted();
 
@@ -44,7 +46,8 @@ private:
     QLabel* title_;
     QToolButton* close_;
     QListWidget* list_;
-    QToolButton *explain_, *anotherWay_, *storyboard_;
+    QLabel* command_;
+    QToolButton *copy_, *explain_, *anotherWay_, *storyboard_;
     QVector<StoryRow> rows_;
     int current_ = 0;
     bool telling_ = false;

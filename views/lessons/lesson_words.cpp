@@ -30,6 +30,12 @@ QString inLanguage(const lessons::Words& words) {
     return toQString(words.in(lessonLanguage()));
 }
 
+QString answersInLine(QStringList answers) {
+    for (qsizetype i = 0; i < answers.size(); ++i)
+        answers[i].prepend(letterOf(std::size_t(i)) + ") ");
+    return answers.join(" · ");
+}
+
 QString goalText(const lessons::Goal& goal) {
     if (!goal.text.empty()) return inLanguage(goal.text);
     QString text = sentenceText(expectations::sentenceOf(goal.expectation));

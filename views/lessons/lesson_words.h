@@ -9,6 +9,7 @@
 namespace maqueta::views {
 
 QString inLanguage(const lessons::Words& words);
+QString answersInLine(QStringList answers); // "A) yes · B) no"
 lessons::Language lessonLanguage();
 // Returns the teacher's words for a goal or a rule, or else the sentence of its expectation.
 QString goalText(const lessons::Goal& goal);

@@ -48,6 +48,8 @@ public:
         checkOtherNumbers();
         checkStates();
         checkPower();
+        checkOpposites();
+        checkEndedContainers();
         return unproven_;
     }
 
@@ -112,10 +114,50 @@ private:
         static const QRegularExpression off(R"((\S+) (?:has no power|loses power|)"
                                             "no tiene corriente|pierde la corriente|se apaga)");
 
-        for (const QRegularExpressionMatch& match : off.globalMatch(sentence_))
-            if (const auto* machine = picture_.machine(match.captured(1).toStdString());
-                machine && machine->on)
+        static const QRegularExpression served(R"(^[1-9]\d*k?/s$)");
+
+        for (const QRegularExpressionMatch& match : off.globalMatch(sentence_)) {
+            const auto* machine = picture_.machine(match.captured(1).toStdString());
+            const bool serves = evidence_.onMachines[match.captured(1)].indexOf(served) >= 0;
+            if (machine && (machine->on || serves)) unproven_ << match.captured();
+        }
+    }
+
+    // Each pair is what a sentence says, and what its picture must then not say.
+    void checkOpposites() {
+        static const QString rises = "(?:up to|rises to|raised to|sube a) ",
+                             falls = "(?:down to|falls to|lowered to|baja a) ";
+        static const std::pair<QRegularExpression, QString> opposites[] = {
+            {wordPattern(falls + R"((\d+))"), rises + "%1"},
+            {wordPattern(rises + R"((\d+))"), falls + "%1"},
+            {wordPattern(R"(([\w-]+),? (?:which |que )?(?:has a record|tiene registro))"),
+             R"(\S*%1 (?:deleted|eliminado))"}};
+
+        for (const auto& [said, opposite] : opposites)
+            for (const QRegularExpressionMatch& match : said.globalMatch(sentence_))
+                if (painted_.contains(wordPattern(opposite.arg(match.captured(1)))))
+                    unproven_ << match.captured();
+    }
+
+    // The record of a container that has just ended still counts it as ready.
+    void checkEndedContainers() {
+        static const QRegularExpression ended =
+            wordPattern("container is (?:killed|ended)|se (?:elimina|mata|termina) el contenedor");
+        const QRegularExpressionMatch match = ended.match(sentence_);
+        if (!match.hasMatch()) return;
+
+        for (const cluster::WorkloadPicture& workload : picture_.workloads) {
+            const QString allReady = QStringLiteral("%1 (?:of|de) %1 Ready").arg(workload.wanted);
+            if (isMeant(workload) && workload.ready == workload.wanted &&
+                painted_.contains(wordPattern(allReady)))
                 unproven_ << match.captured();
+        }
+    }
+
+    bool isMeant(const cluster::WorkloadPicture& workload) const {
+        const QString name = toQString(workload.name);
+        const auto hasName = [&](const Part& part) { return part.object.name == name; };
+        return sentence_.contains(name) || std::ranges::any_of(evidence_.frame.spokenOf, hasName);
     }
 
     QSet<int> countsOf(const QString& noun) const {
@@ -127,10 +169,10 @@ private:
         for (const cluster::MachinePicture& machine : picture_.machines)
             ++(machine.on ? onAndOff[machine.spec.role].first : onAndOff[machine.spec.role].second);
         for (const auto& [role, machines] : onAndOff) {
-            const bool isMeant = noun.startsWith("worker") ? role == cluster::Role::Worker
+            const bool hasRole = noun.startsWith("worker") ? role == cluster::Role::Worker
                                  : noun.contains("mb")     ? role == picture_.etcdRole
                                                            : true;
-            if (isMeant)
+            if (hasRole)
                 counts << machines.first << machines.second << machines.first + machines.second;
         }
         counts << pointedAt(Part::Kind::Machine);
@@ -143,13 +185,8 @@ private:
 
     // Of the workloads that the sentence names or points at. Without any, of each.
     QSet<int> podCounts() const {
-        const auto isMeant = [&](const cluster::WorkloadPicture& workload) {
-            const QString name = toQString(workload.name);
-            const auto hasName = [&](const Part& part) { return part.object.name == name; };
-            return sentence_.contains(name) ||
-                   std::ranges::any_of(evidence_.frame.spokenOf, hasName);
-        };
-        const bool namesSome = std::ranges::any_of(picture_.workloads, isMeant);
+        const bool namesSome = std::ranges::any_of(
+            picture_.workloads, [this](const auto& workload) { return isMeant(workload); });
 
         QSet<int> counts{pointedAt(Part::Kind::Pod)};
         for (const cluster::WorkloadPicture& workload : picture_.workloads)

@@ -20,6 +20,7 @@ public:
     void start(lessons::Lesson lesson, lessons::Performance performance);
     // Answers the question at which the film waits.
     void answer(std::size_t number);
+    void endAnswer() { lesson_.value().endAnswer(); }
     // Bookmarks the lesson's current step, and puts the user's next actions on a separate branch.
     void leave();
     void goBack();

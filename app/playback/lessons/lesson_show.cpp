@@ -21,10 +21,26 @@ int lettersOf(const lessons::Words& bold, const lessons::Words& rest) {
            1;
 }
 
+// A sentence that quotes a marked line has it marked, too.
+views::Caption captionOf(const lessons::PerformedBeat& beat, int number, int of) {
+    views::Caption caption{
+        .bold = inLanguage(beat.bold), .rest = inLanguage(beat.rest), .beat = number, .of = of};
+    for (const std::size_t line : beat.code.manifest.marked) {
+        const QString quote = views::toQString(beat.code.manifest.lines[line]).trimmed();
+        if (const qsizetype at = caption.bold.indexOf(quote); at >= 0)
+            std::tie(caption.actorAt, caption.actorLength) = std::pair(at, quote.size());
+    }
+    return caption;
+}
+
 } // namespace
 
 LessonShow::LessonShow(lessons::Lesson lesson, lessons::Performance performance)
-    : lesson_(std::move(lesson)), performance_(std::move(performance)) {}
+    : lesson_(std::move(lesson)), performance_(std::move(performance)) {
+    codes_.push_back(std::make_shared<const code::Code>(performance_.introCode));
+    for (const lessons::PerformedBeat& beat : performance_.beats)
+        codes_.push_back(std::make_shared<const code::Code>(beat.code));
+}
 
 std::vector<diagram::Director::Cue> LessonShow::cues() const {
     const lessons::Performance& p = performance_;
@@ -110,10 +126,7 @@ views::Caption LessonShow::caption(const Told* told) const {
     if (!told || told->cue <= 0)
         return {.bold = inLanguage(p.introBold), .rest = inLanguage(p.introRest)};
     const lessons::PerformedBeat& beat = p.beats[static_cast<std::size_t>(told->cue - 1)];
-    return {.bold = inLanguage(beat.bold),
-            .rest = inLanguage(beat.rest),
-            .beat = told->cue,
-            .of = static_cast<int>(p.beats.size())};
+    return captionOf(beat, told->cue, int(p.beats.size()));
 }
 
 std::optional<views::Caption> LessonShow::questionCaption(const Told* told) const {
@@ -126,13 +139,15 @@ std::optional<views::Caption> LessonShow::questionCaption(const Told* told) cons
     const auto right = std::ranges::find_if(question.answers, &lessons::Question::Answer::right);
     const bool isRight = chosen_ && question.answers[*chosen_].right;
     const std::size_t shown = isRight ? *chosen_ : std::size_t(right - question.answers.begin());
-    said.bold = (isRight   ? LessonText::tr("Right, %1: %2")
-                 : chosen_ ? LessonText::tr("Not quite. It is %1: %2")
-                           : LessonText::tr("The answer is %1: %2"))
-                    .arg(views::letterOf(shown), inLanguage(question.answers[shown].text));
-    said.rest = inLanguage(question.why);
-    said.beat = cueOfAnswer() - 1; // It has the number of its question.
-    if (said.beat == 0) said.of = 0;
+
+    // The answer has the picture of its step, so it also has that step's sentence.
+    const lessons::PerformedBeat& beat = performance_.beats[passed_ - 1];
+    said = {.beat = cueOfAnswer(), .of = int(performance_.beats.size())};
+    said.bold = (isRight   ? LessonText::tr("Right, %1. %2")
+                 : chosen_ ? LessonText::tr("Not quite, it is %1. %2")
+                           : LessonText::tr("It is %1. %2"))
+                    .arg(views::letterOf(shown), inLanguage(beat.bold));
+    said.rest = (inLanguage(beat.rest) + ' ' + inLanguage(question.why)).trimmed();
     said.outcome = isRight || !chosen_ ? story::Outcome::Met : story::Outcome::Failed;
     return said;
 }
@@ -187,6 +202,31 @@ void LessonShow::drawOver(views::Frame& frame, const Told* told) const {
         if (const QString label = QString::fromStdString(eye).section(" = ", 1); !label.isEmpty())
             frame.labels.append({views::partNamed(eye), label});
     }
+}
+
+void LessonShow::addCode(views::Frame& frame, const Told* told) const {
+    const std::size_t done = beatsTold(told);
+    frame.code = codes_[done];
+    if (!lesson_.buildsUp) return;
+
+    for (std::size_t i = done; i < performance_.beats.size(); ++i)
+        for (const std::string& eye : performance_.beats[i].eye)
+            frame.unbuilt << views::partNamed(eye).everywhere();
+    for (std::size_t i = 0; i < done; ++i)
+        for (const std::string& eye : performance_.beats[i].eye)
+            frame.unbuilt.removeAll(views::partNamed(eye).everywhere());
+}
+
+std::string LessonShow::workerAt(const Told* told, const cluster::Picture& picture) const {
+    for (std::size_t i = beatsTold(told); i-- > 0;)
+        for (const std::string& name : performance_.beats[i].open) {
+            const views::Part part = views::partNamed(name);
+            const auto* pod =
+                picture.pod(part.object.ns.toStdString(), part.object.name.toStdString());
+            if (!part.machine.isEmpty()) return part.machine.toStdString();
+            if (pod && pod->machine >= 0) return picture.machineAt(pod->machine)->spec.name;
+        }
+    return {};
 }
 
 views::LessonState LessonShow::state(const Told* told) const {

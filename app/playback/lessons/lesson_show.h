@@ -54,7 +54,7 @@ public:
     bool isBeforeAnswer(const Told* told) const {
         return showsAnswer() && beatsTold(told) < passed_;
     }
-    // The step's own sentence takes the answer's place.
+    // Only the step's own sentence stays.
     void endAnswer() { answered_ = answered_ && isLeft(); }
     // Marks every question after `told` as unanswered.
     void moveTo(const Told* told);
@@ -77,6 +77,10 @@ public:
     void select(cluster::Picture& picture, const Told* told) const;
     // Adds the parts that the current step points at, and their labels, to the frame.
     void drawOver(views::Frame& frame, const Told* told) const;
+    // Adds the step's code, and the parts of the architecture that only later steps point at.
+    void addCode(views::Frame& frame, const Told* told) const;
+    // Returns the last machine that a step has opened, or the one of its pod.
+    std::string workerAt(const Told* told, const cluster::Picture& picture) const;
     views::LessonState state(const Told* told) const;
 
 private:
@@ -86,6 +90,7 @@ private:
 
     lessons::Lesson lesson_;
     lessons::Performance performance_;
+    std::vector<std::shared_ptr<const code::Code>> codes_; // By cue.
     std::optional<Bookmark> bookmark_;
     std::size_t passed_ = 0;            // Questions of steps below this index are done.
     std::optional<std::size_t> asking_; // The step whose question is being asked.

@@ -44,11 +44,15 @@ base::Result<std::vector<LessonStop>> stopsOf(const lessons::Lesson& lesson,
     add(Kind::Beginning, 0, player.moment());
     for (std::size_t i = 0; i < performance.beats.size(); ++i) {
         if (stop && *stop) return lessons::cancelled();
-        if (performance.beats[i].question) {
-            add(Kind::Question, i, afterOneStep(player));
-            add(Kind::Answer, i, afterOneStep(player));
+        if (!performance.beats[i].question) {
+            add(Kind::Step, i, afterOneStep(player));
+            continue;
         }
-        add(Kind::Step, i, afterOneStep(player));
+
+        add(Kind::Question, i, afterOneStep(player));
+        add(Kind::Answer, i, afterOneStep(player));
+        player.lesson().endAnswer();
+        add(Kind::Step, i, player.moment());
     }
     if (!lesson.exercise) return stops;
 

@@ -46,7 +46,8 @@ std::vector<Action> MenuTable::rows() {
         menu("view", tr("&View"), "show zoom panels arrange time stories - legend present"),
         menu("stories", tr("Stories"), "explain tryAnotherWay - explainEveryTime"),
         menu("show", tr("Show"),
-             "controlPlane workloads traffic application store - namespace systemPods allKinds "
+             "controlPlane workloads traffic application store worker architecture - namespace "
+             "systemPods allKinds "
              "allMessages"),
         menu("namespace", tr("Namespace"), "namespaces"),
         menu("zoom", tr("Zoom"), "fit actualSize zoomIn zoomOut"),

@@ -1,5 +1,6 @@
 #include "app/window/experiments/other_ways.h"
 
+#include "app/playback/action_commands.h"
 #include "app/window/guide/what_happened.h"
 #include "app/window/panels/window_layout.h"
 #include "app/window/preferences/preferences.h"
@@ -58,8 +59,7 @@ void OtherWays::tryAnotherWay(const story::Story& story) {
     const auto moment = session().latest();
     kept_ = {moment->branchId, std::uint32_t(moment->branches.size()),
              moment->frame.film->simulatedAt(moment->shown)};
-    session().change(&Branches::tryAnotherWay, story.action->at,
-                     std::uint64_t(story.action->get(cluster::field::act).value_or(0)));
+    session().change(&Branches::tryAnotherWay, story.action->at, ActionCommands::actOf(story));
 }
 
 void OtherWays::prepare(const Moment& moment, Display& display) {
@@ -74,7 +74,7 @@ void OtherWays::prepare(const Moment& moment, Display& display) {
         display.takeOffer = [this, parent = branch.parent] {
             session().change(&Branches::compareWith, parent);
         };
-    } else if (moment.hurried) {
+    } else if (moment.hurried || (moment.story->isTyped() && !moment.story->steps.empty())) {
         display.offer = tr("Explain");
         display.takeOffer = [this, story = moment.story] { explain(*story); };
     }

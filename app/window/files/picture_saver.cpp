@@ -11,6 +11,7 @@
 #include "app/window/files/document_files.h"
 #include "base/recover.h"
 #include "document/own_text.h"
+#include "picture/worker_picture.h"
 #include "views/export/report/lesson_sheet.h"
 #include "views/export/sheets.h"
 #include "views/export/slides.h"
@@ -111,6 +112,12 @@ base::Result<std::unique_ptr<Player>> playerOfText(const std::string& text, cons
     return player;
 }
 
+std::optional<std::string> openWorkerOf(const views::ExportSource& source) {
+    const cluster::Picture& picture = *source.frame.picture;
+    if (!picture.worker) return std::nullopt;
+    return picture.machines[picture.worker->machine].spec.name;
+}
+
 views::ExportOutcome filmOf(const views::ExportSource& source, const views::PictureOptions& options,
                             const FilmOptions& film, views::PictureFormat format,
                             const QString& path, ExportProgress& progress) {
@@ -120,6 +127,7 @@ views::ExportOutcome filmOf(const views::ExportSource& source, const views::Pict
     });
     if (!player) return {Kind::Cancelled};
     if (!*player) return {Kind::Failed, views::errorText(player->error())};
+    (**player)->moments().setWorker(openWorkerOf(source));
     return exportFilm(***player, options, film, format, path, std::ref(progress));
 }
 
@@ -148,10 +156,11 @@ PageWork pageWorkOf(const LessonToExport& lesson) {
 PageWork pageWorkOf(const views::ExportSource& source, const views::PictureOptions& options,
                     const FilmOptions& film, const QString& path) {
     return [text = source.document, path, film, subject = options.subject,
-            inside = source.embedded(options.embedding)](
+            worker = openWorkerOf(source), inside = source.embedded(options.embedding)](
                lessons::Stop stop) -> base::Result<views::WebPage> {
         const auto player = playerOfText(text, path, film, stop);
         if (!player) return player.error();
+        (*player)->moments().setWorker(worker);
         views::WebPage page = filmPage(**player, film, subject, stop);
         page.document = inside;
         return page;

@@ -34,6 +34,11 @@ ViewCommands::ViewCommands(Workspace& workspace)
     connect(store_, &views::StoreTool::queryChanged, this, &ViewCommands::applyStoreQuery);
     connect(store_, &views::StoreTool::openWanted, this,
             [this](bool open) { show(open ? Subject::Store : Subject::ControlPlane); });
+    connect(workspace.canvas, &CanvasView::selectionChanged, this, &ViewCommands::applyWorker);
+    connect(&session(), &Session::opened, this, [this] {
+        askedWorker_.reset();
+        applyWorker();
+    });
     connect(&session(), &Session::opened, store_, &views::StoreTool::reset);
     connect(
         workspace.canvas, &CanvasView::cutWanted, this,
@@ -85,6 +90,8 @@ std::vector<Action> ViewCommands::actions() {
         view("traffic", tr("Traffic"), Subject::Traffic),
         view("application", tr("Application"), Subject::Application),
         view("store", tr("Inside etcd"), Subject::Store),
+        view("worker", tr("Inside a worker"), Subject::Worker),
+        view("architecture", tr("Architecture"), Subject::Architecture),
 
         Action::provider("namespaces", [this](QMenu& menu) { fillNamespaces(menu); }),
         {"allMessages",
@@ -186,6 +193,7 @@ void ViewCommands::setSubject(Subject subject) {
         applyStoreQuery();
     }
 
+    applyWorker();
     workspace_.top->tabs()->setSubject(subject);
     session().setBuilding(builds);
     workspace_.palette->setBuilding(builds);
@@ -197,6 +205,35 @@ void ViewCommands::setSubject(Subject subject) {
 void ViewCommands::applyStoreQuery() {
     const bool isOpen = workspace_.canvas->subject() == Subject::Store;
     session().setStoreQuery(isOpen ? std::optional(store_->query()) : std::nullopt);
+}
+
+// The open worker is the one that was selected last.
+void ViewCommands::applyWorker() {
+    const Part selected = workspace_.canvas->selection().value(0);
+    if (isNode(selected)) worker_ = selected.machine.toStdString();
+
+    const bool isOpen = workspace_.canvas->subject() == Subject::Worker;
+    const auto wanted = isOpen ? std::optional(worker_) : std::nullopt;
+    if (std::exchange(askedWorker_, wanted) != wanted)
+        session().change(&MomentMaker::setWorker, wanted);
+}
+
+bool ViewCommands::isNode(const Part& part) const {
+    const auto& picture = workspace_.canvas->currentFrame().picture;
+    const cluster::MachinePicture* machine =
+        picture ? picture->machine(part.machine.toStdString()) : nullptr;
+    return machine && machine->exists && machine->spec.isNode();
+}
+
+void ViewCommands::fillPartMenu(QMenu& menu, const Part& part, QPoint) {
+    if (part.kind != Part::Kind::Machine || !isNode(part) ||
+        workspace_.canvas->subject() == Subject::Worker)
+        return;
+
+    menu.addAction(tr("Look inside"), this, [this, part] {
+        workspace_.canvas->select({part});
+        show(Subject::Worker);
+    });
 }
 
 void ViewCommands::beginCut(const QStringList& oneSide) {

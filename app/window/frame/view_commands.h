@@ -21,6 +21,7 @@ public:
     void setNamespace(const QString& ns); // An empty one stands for all.
 
     std::vector<Action> actions() override;
+    void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
     void prepare(const Moment& moment, Display& display) override;
     void setMoment(const Moment& moment) override;
 
@@ -29,12 +30,16 @@ private:
     void showByKey(cluster::Subject subject);
     void applyScope();
     void applyStoreQuery();
+    void applyWorker();
+    bool isNode(const Part& part) const;
     void arrange(views::Arrangement how, const QString& label = {});
     void moveCards(std::vector<CardPlace> places);
     void fillNamespaces(QMenu& menu);
     void fillLabels(QMenu& menu);
 
     views::StoreTool* store_;
+    std::string worker_;
+    std::optional<std::string> askedWorker_; // The session has been told of it.
     bool reopensStore_ = false;
     cluster::PictureScope scope_;
     bool messages_ = false;                   // Every message is drawn, also outside of a lesson.

@@ -6,6 +6,11 @@
 #include "views/palette/palette_view.h"
 #include "views/whatif/whatif_state.h"
 
+#include "app/playback/action_commands.h"
+#include "base/strings.h"
+#include <QApplication>
+#include <QClipboard>
+
 namespace maqueta::app {
 namespace {
 
@@ -38,6 +43,7 @@ WhatHappened::WhatHappened(Workspace& workspace)
             [this] { workspace_.registry->action("explain")->trigger(); });
     connect(card_, &views::WhatHappenedCard::anotherWayWanted, this,
             [this] { workspace_.registry->action("tryAnotherWay")->trigger(); });
+    connect(card_, &views::WhatHappenedCard::copyWanted, this, &WhatHappened::copyCommand);
     connect(card_, &views::WhatHappenedCard::rowWanted, this, &WhatHappened::goTo);
     connect(card_, &views::WhatHappenedCard::foldWanted, this, &WhatHappened::fold);
 }
@@ -60,6 +66,18 @@ void WhatHappened::setOpen(bool open) {
     open_ = open;
     workspace_.preferences->settings().setValue(storyOpenKey, open);
     workspace_.refresh();
+}
+
+void WhatHappened::copyCommand() {
+    if (!chosen_) return;
+
+    session().ask([act = ActionCommands::actOf(*chosen_)](
+                      Player& player) { return ActionCommands::scriptOf(player.history(), act); },
+                  this,
+                  [this](const QString& script) {
+                      QApplication::clipboard()->setText(script);
+                      notify(tr("The command is copied."));
+                  });
 }
 
 void WhatHappened::goTo(int row) {
@@ -147,6 +165,8 @@ void WhatHappened::showRows(const Moment& moment) {
     }
 
     card_->setRows(rows, current, frame.story && !frame.story->steps.empty() && !frame.step);
+    const JudgedAction* action = base::findBy(listed_, &JudgedAction::story, chosen_);
+    card_->setCommand(action ? action->command : QString());
     card_->setTelling(moment.playing && !unfolded_);
 }
 

@@ -19,6 +19,7 @@ public:
 
 private:
     void setOpen(bool open);
+    void copyCommand();
     void goTo(int row);
     void fold(int row);
     views::StoryRow rowOf(int index, const Moment& moment) const;

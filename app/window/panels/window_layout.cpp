@@ -12,7 +12,7 @@ namespace {
 
 constexpr QSize leastCanvas(560, 280);
 constexpr QSize leastBoard(420, leastCanvas.height());
-constexpr QSize leastPresentedCanvas(760, 420);
+constexpr QSize leastPresentedCanvas(760, 330);
 constexpr int usualDockHeight = 264; // Twelve lines of a terminal.
 constexpr int usualFormHeight = 224; // A heading and three rows of fields.
 constexpr int lowPageHeight = 174;   // A heading, three table rows and a footer.
@@ -46,8 +46,8 @@ WindowLayout::WindowLayout(QWidget* centre, const Views& views, QSettings& setti
     , views_(views)
     , settings_(settings) {
     canvasRow_->addWidget(views.canvas, 1);
-    auto* board = views::newColumn({{canvasRow_, 1}});
-    rows_->addLayout(views::newRow({{board, 1}, {views.compare, 1}}), 1);
+    canvasColumn_ = views::newColumn({{canvasRow_, 1}});
+    rows_->addLayout(views::newRow({{canvasColumn_, 1}, {views.compare, 1}}), 1);
     rows_->addWidget(views.dock);
     middle_->addLayout(rows_, 1);
     views::addItems(right_, {views.recovery, {middle_, 1}, views.caption, views.timeline});
@@ -148,6 +148,12 @@ void WindowLayout::addTopBar(QWidget* bar) {
     bar->hide();
     rows_->insertWidget(0, bar);
     bars_.prepend(bar);
+}
+
+void WindowLayout::addCodePanels(QWidget* beside, QWidget* below) {
+    canvasRow_->insertWidget(0, beside);
+    canvasColumn_->addWidget(below);
+    bars_ << below;
 }
 
 void WindowLayout::addPage(QWidget* page) {

@@ -3,7 +3,7 @@
 // size. In height the dock gives way first, and then the timeline. In width the palette's names
 // give way, and then a dock at the side.
 //
-// The minimum is 560 x 280 pixels, or 760 x 420 of a slide. A QSplitter would need a hard
+// The minimum is 560 x 280 pixels, or 760 x 330 of a slide. A QSplitter would need a hard
 // minimum, which a small screen could not provide. No panel makes the window higher. The Edit panel
 // is always below, because its form and YAML need the width.
 #pragma once
@@ -38,6 +38,7 @@ public:
     void addBottomPanel(QWidget* panel); // Below everything, in place of the timeline.
     void addBar(QWidget* bar);           // Above the caption.
     void addTopBar(QWidget* bar);        // Above the diagram.
+    void addCodePanels(QWidget* beside, QWidget* below); // At the diagram.
     // A page replaces everything else, and keeps plain keys from the window's actions. The layout
     // hides it when another page is shown, and in showBoard().
     void addPage(QWidget* page);
@@ -55,6 +56,7 @@ public:
     // While presenting, it lies over what is above the caption. Only a question gives it room.
     void revealTimeline(bool revealed);
     bool isPresenting() const { return presenting_; }
+    double slide() const { return slide_; }
     bool dockWantedBeside() const;
     void setDockBeside(bool beside);
     // Forgets all that a person chose.
@@ -82,6 +84,7 @@ private:
     Views views_;
     QSettings& settings_;
     QBoxLayout* canvasRow_ = new QHBoxLayout; // The dock stands at the end of this or the next.
+    QBoxLayout* canvasColumn_ = nullptr;
     QBoxLayout* rows_ = new QVBoxLayout;
     QBoxLayout* middle_ = new QHBoxLayout;
     QBoxLayout* right_ = new QVBoxLayout;

@@ -40,7 +40,9 @@ public:
         draft_.outline.bounds = layout_.bounds;
         if (const auto* shown = layout_.as<ApplicationLayout>())
             outlineBoard(draft_, *shown->board, options_);
-        else if (layout_.as<StoreLayout>())
+        else if (const auto* figure = layout_.as<ArchitectureLayout>())
+            outlineBoard(draft_, *figure->board, options_);
+        else if (layout_.as<StoreLayout>() || layout_.as<WorkerLayout>())
             outlineStore(draft_, picture_, layout_);
         else
             machines();
@@ -177,8 +179,7 @@ private:
             shape.shown = Shown::WherePlaced;
     }
 
-    void outline(const ApplicationLayout&) {} // It has no machines.
-    void outline(const StoreLayout&) {}       // Its machines are rows.
+    void outline(const auto&) {} // The other views are outlined from their boards or shapes.
     void outline(const TrafficLayout& traffic) {
         std::vector<WorkerCard> tiles;
         for (const std::uint32_t machine : std::set(traffic.folded.begin(), traffic.folded.end())) {

@@ -146,6 +146,7 @@ void sketchPodsOf(Sketch& sketch, const cluster::Picture& now, const WorkerCard&
         const cluster::PodPicture& pod = now.pods[slot.pod];
         const std::size_t made =
             sketch.pod(slot.at, slot.radius, pod.ns, pod.workload, !pod.running);
+        sketch[made].thing = "Pod/" + pod.ns + '/' + pod.name;
         if (isPale && isPale(pod)) sketch[made].mark = Element::Mark::Pale;
         explainPod(sketch, pod);
 

@@ -15,11 +15,13 @@ using cluster::Picture;
 
 void layOut(FrameBuilder& frame) {
     switch (frame.options.subject) {
-    case cluster::Subject::Store: // It stays closed until a picture has it.
+    case cluster::Subject::Store: // These two stay closed until a picture has them.
+    case cluster::Subject::Worker:
     case cluster::Subject::ControlPlane: layOutControlPlane(frame); break;
     case cluster::Subject::Workloads: layOutFleetAlone(frame); break;
     case cluster::Subject::Traffic:
-    case cluster::Subject::Application: break; // These two need no builder.
+    case cluster::Subject::Architecture:
+    case cluster::Subject::Application: break; // These need no builder.
     }
 }
 
@@ -29,6 +31,8 @@ std::optional<Layout> layoutOfShapes(const Picture& picture, const LayoutOptions
     using enum cluster::Subject;
     if (options.subject == Traffic) return trafficLayoutOf(picture, options, graph);
     if (options.subject == Store && picture.store) return storeLayoutOf(picture, options);
+    if (options.subject == Worker && picture.worker) return workerLayoutOf(picture, options);
+    if (options.subject == Architecture) return architectureLayoutOf(picture, options);
     if (options.subject == Workloads && !showsFleetAlone(picture, options))
         return gridLayoutOf(picture, options);
     return {};

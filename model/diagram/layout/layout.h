@@ -8,6 +8,7 @@
 
 #include "application/detail.h"
 #include "diagram/application/application_layout.h"
+#include "diagram/architecture/architecture_layout.h"
 #include "diagram/control_plane/control_plane_layout.h"
 #include "diagram/fleet/fleet.h"
 #include "diagram/layout/room.h"
@@ -16,6 +17,7 @@
 #include "diagram/store/store_layout.h"
 #include "diagram/text/local_text.h"
 #include "diagram/traffic/traffic_layout.h"
+#include "diagram/worker/worker_layout.h"
 #include "diagram/workloads/workloads_layout.h"
 #include "picture/picture.h"
 #include "picture/subject.h"
@@ -121,7 +123,8 @@ struct ZoneArea {
 };
 
 struct Layout {
-    std::variant<ControlPlaneLayout, WorkloadsLayout, TrafficLayout, ApplicationLayout, StoreLayout>
+    std::variant<ControlPlaneLayout, WorkloadsLayout, TrafficLayout, ApplicationLayout, StoreLayout,
+                 WorkerLayout, ArchitectureLayout>
         subject;
 
     Fit fit;
@@ -134,9 +137,10 @@ struct Layout {
     Box highway;
     std::vector<Gap> gaps;
     std::vector<WorkerCard> workers;
-    std::vector<PodSlot> podsApart; // Those of LayoutOptions::only that have no other slot.
-    std::optional<Fleet> fleet;     // Set when the workers are tiles.
-    std::vector<ZoneArea> zones;    // Two at least, or none.
+    std::vector<PodSlot>
+        podsApart; // Of an open worker, or those of LayoutOptions::only without a slot.
+    std::optional<Fleet> fleet;  // Set when the workers are tiles.
+    std::vector<ZoneArea> zones; // Two at least, or none.
     // Those of Traffic and Workloads. Any view may have the Services, below its workers.
     ShapeList shapes;
     ScrolledList list;

@@ -1,6 +1,7 @@
 // A new picture seldom moves anything. This file says when the last layout still holds.
 #include "diagram/fleet/census.h"
 #include "diagram/layout/layout.h"
+#include "picture/worker_picture.h"
 
 #include <algorithm>
 
@@ -103,6 +104,11 @@ bool sameTyped(const Picture& before, const Picture& now) {
     return before.records == now.records && before.contextNamespace == now.contextNamespace;
 }
 
+bool sameWorker(const Picture& before, const Picture& now) {
+    return before.worker && now.worker ? *before.worker == *now.worker
+                                       : before.worker == now.worker;
+}
+
 bool sameOnBoard(const Picture& before, const Picture& now) {
     return podsStand(before, now) && before.workloads == now.workloads &&
            before.autoscalers == now.autoscalers && allStand(before.machines, now.machines) &&
@@ -115,7 +121,10 @@ bool sameOnBoard(const Picture& before, const Picture& now) {
 } // namespace
 
 LayoutReuse reuseOf(const Layout& layout, const Picture& before, const Picture& now) {
-    if (before.store != now.store || !sameTyped(before, now)) return LayoutReuse::None;
+    if (before.store != now.store || !sameWorker(before, now) || !sameTyped(before, now))
+        return LayoutReuse::None;
+    // Its arrows follow who can reach whom.
+    if (layout.as<ArchitectureLayout>()) return LayoutReuse::None;
     // A board has the state in its words. It finds out by itself which places it can keep.
     if (layout.as<ApplicationLayout>())
         return sameOnBoard(before, now) ? LayoutReuse::All : LayoutReuse::None;

@@ -25,7 +25,7 @@ void fillAlike(const cluster::Picture& picture, std::span<WorkerCard* const> car
 
 void placeCardsFor(const cluster::Picture& picture, double words, Layout& layout,
                    const RunOrder& order) {
-    if (layout.grid() || layout.as<StoreLayout>()) return;
+    if (layout.grid() || layout.as<StoreLayout>() || layout.as<WorkerLayout>()) return;
     if (Tray* tray = layout.tray()) fillTray(waitingPodsOf(picture, tray->held), words, *tray);
     if (layout.fleet || layout.as<TrafficLayout>()) return;
 

@@ -11,6 +11,7 @@ namespace {
 
 // In small words.
 constexpr double factGap = 0.45, aroundNews = 1, behindTaint = 0.45, leastMachineName = 5;
+constexpr double wideHead = 20;
 
 class FactPlacer {
 public:
@@ -27,10 +28,12 @@ public:
         enlargeName();
 
         for (const MachineFact& fact : facts)
-            if (fact.kind == Kind::Plain && !fact.isRequired) add(fact);
+            if (fact.kind == Kind::Plain && !fact.isRequired && !fact.isDetail) add(fact);
         addTaints(facts);
 
         for (Entry& entry : entries_) lengthen(entry);
+        for (const MachineFact& fact : facts)
+            if (fact.isDetail && isWideCard()) add(fact);
         return inBoxes();
     }
 
@@ -45,6 +48,12 @@ private:
         PlacedFact placed;
         std::size_t row = 0;
     };
+
+    // A strip keeps its spare room for pods and for what happens to it.
+    bool isWideCard() const {
+        return !rows_.empty() && rows_.front().line.kind == FactLine::Kind::Right &&
+               rows_.front().line.box.w >= wideHead * words_;
+    }
 
     double gap() const { return factGap * words_; }
 

@@ -1,5 +1,6 @@
 #include "diagram/machine/machine_facts.h"
 
+#include "base/quantity.h"
 #include "base/strings.h"
 #include "diagram/text/label_width.h"
 #include "picture/machine_marks.h"
@@ -24,6 +25,7 @@ public:
         if (facts_.size() == 1) addSilence();
         addZone();
         for (const std::string& taint : ownTaintsOf(machine_)) addTaint(taint);
+        addDetails();
         return std::move(facts_);
     }
 
@@ -84,6 +86,17 @@ private:
                                               {pattern, {{"zone", endTells ? "…" + end : zone}}}});
         // The names of real nodes would leave no room for their zones, which a what-if is about.
         fact.isRequired = !machine_.spec.like.empty() && source_.zones.size() > 1;
+    }
+
+    void addDetails() {
+        if (!machine_.exists || !machine_.spec.isNode()) return;
+
+        const cluster::MachineSpec& spec = machine_.spec;
+        const base::Sentence size{MAQUETA_TEXT("Board", "{cpu} CPU · {memory}"),
+                                  {{"cpu", base::Quantity::fromMilli(spec.cpuMilli).text()},
+                                   {"memory", base::Quantity::fromBytes(spec.memoryBytes).text()}}};
+        add(Kind::Plain, {size}).isDetail = true;
+        add(Kind::Plain, {base::verbatim(machine_.ip)}).isDetail = true;
     }
 
     // Shorter spellings leave out the key's domain, then the value too, and then the effect.

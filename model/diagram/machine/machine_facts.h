@@ -17,6 +17,7 @@ struct MachineFact {
     std::vector<std::string> ways; // To say it, the longest first. There is at least one.
     Severity severity = Severity::Note;
     bool isRequired = false; // Layouts reserve room for it, and the name gives way to it.
+    bool isDetail = false;   // Only a wide card has it, after all else.
 
     bool isNews() const { return kind > Kind::Name && kind < Kind::Plain; }
 };

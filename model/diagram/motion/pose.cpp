@@ -271,7 +271,9 @@ const MachinePose* Pose::ofMachine(std::uint32_t machine) const {
 }
 
 Pose poseAt(const PoseInput& moment) {
-    if (moment.layout.fleetAlone()) return {};
+    const bool hasNoMotion =
+        moment.layout.as<WorkerLayout>() || moment.layout.as<ArchitectureLayout>();
+    if (moment.layout.fleetAlone() || hasNoMotion) return {};
 
     // The application has no roads for messages, and no cards of machines.
     Poser poser(moment);

@@ -55,6 +55,8 @@ struct DrawnShape {
         Notch,  // A cut-out in the left side of a band, for an item that etcd does not store.
         Disk,
         Bar,
+        Use, // What a container uses, against its request. It ends at its limit, unless it is
+             // dashed.
         Dot,
         Minus,
         Plus,
@@ -66,7 +68,8 @@ struct DrawnShape {
     Form form = Form::Words;
     Box box;
     Look look = Look::Plain;
-    // Selected by a click. The kind may also be "Visitors", "Tray" or "etcd".
+    // Selected by a click. The kind may also be "Visitors", "Tray", "Machine", "etcd" or
+    // "kubelet".
     api::ObjectId object = {};
     std::string spoken = {}; // For a screen reader. Empty if another shape describes the object.
     std::vector<DrawnText> texts = {};
@@ -74,6 +77,7 @@ struct DrawnShape {
     std::optional<Point> tail = {}; // The tip of a close-up's pointer.
     bool aboveLines = false;
     double share = 0;    // How full a bar is.
+    double reserved = 0; // The part of it that is requested.
     bool dashed = false; // Marks a record that is not in effect, or a placeholder.
     std::vector<std::string> dropped = {}; // Texts that found no room.
     bool awaitsPacket = false;             // Shown only once the packet has arrived.

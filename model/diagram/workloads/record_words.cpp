@@ -17,7 +17,7 @@ const char* patternOfSum(const cluster::AutoscalerPicture::Sum& sum) {
 
     const bool isRaised =
         base::wholeNumber<std::int64_t>(base::cut(sum.product, '.').first) < sum.asked;
-    return isRaised ? MAQUETA_TEXT("Grid", "{n} × {use} ÷ {aim} = {product}, raised to {to}")
+    return isRaised ? MAQUETA_TEXT("Grid", "{n} × {use} ÷ {aim} = {product}, but at least {to}")
                     : MAQUETA_TEXT("Grid", "{n} × {use} ÷ {aim} = {product}, limited to {to}");
 }
 

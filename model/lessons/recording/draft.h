@@ -43,6 +43,7 @@ struct Pin {
     std::vector<std::string> open = {}; // The records that were open.
     bool closesOthers = false;
     sim::Duration restsAfter = {}; // See ScriptBeat::restsAfter.
+    StepCode code = {};
     Question question = {};
     std::optional<cluster::Subject> subject = {};
     // For an opened lesson: each text as shown, mapped to its form in the file.

@@ -25,6 +25,7 @@ void pinFields(FieldIo& io, Pin& pin) {
     io.field(brief("closesOthers"), pin.closesOthers);
     io.nanoseconds(brief("restNs"), pin.restsAfter.ns);
     io.field(brief("hidesPods"), pin.question.hidesPods);
+    codeFields(io, pin.code);
     subjectField(io, pin.subject);
     io.object("question", pin.question.text, languageFields);
     io.object("why", pin.question.why, languageFields);

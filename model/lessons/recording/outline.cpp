@@ -89,8 +89,10 @@ void addSteps(Outline& outline, const Take& take) {
         if (goesOn && !outline.steps.empty() && outline.steps.back().role == role) continue;
         const base::Sentence what =
             wordsOfAct(act.done, i + 1 < take.acts.size() ? &take.acts[i + 1]->done : nullptr);
-        outline.steps.push_back(
-            {.spot = {act.spot.at}, .role = role, .what = withoutPodNames(what, take)});
+        outline.steps.push_back({.spot = {act.spot.at},
+                                 .role = role,
+                                 .what = withoutPodNames(what, take),
+                                 .onlyTypes = cluster::continuesSession(act.done)});
     }
 }
 
@@ -192,7 +194,7 @@ std::vector<base::Sentence> hintsFrom(const Outline& outline, std::size_t most) 
     std::vector<std::string> places;
     std::vector<base::Sentence> steps;
     for (const Outline::Command& step : outline.steps) {
-        if (step.role != ActRole::Solution) continue;
+        if (step.role != ActRole::Solution || step.onlyTypes) continue;
         for (const auto& [name, value] : step.what.fields)
             if ((name == "machine" || name == "node" || name == "object") && !value.empty() &&
                 std::ranges::find(places, value) == places.end())

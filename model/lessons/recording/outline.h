@@ -29,7 +29,8 @@ struct Outline {
         using Role = ActRole;
         Spot spot;
         Role role = Role::Watched;
-        base::Sentence what; // With workloads in place of generated pods.
+        base::Sentence what;    // With workloads in place of generated pods.
+        bool onlyTypes = false; // `what` does not say what was typed.
     };
 
     sim::Time begin;               // Equals `turn` if the class watches nothing.

@@ -61,10 +61,11 @@ Pin pinOfBeat(const ScriptBeat& script, const PerformedBeat& beat, const Take& t
             .anchor = anchorAt({beat.at, beat.seq}, take),
             .bold = beat.bold,
             .rest = beat.rest,
-            .eye = beat.eye,
+            .eye = script.eye.empty() ? script.eye : beat.eye,
             .open = beat.open,
             .closesOthers = script.closesOthers,
             .restsAfter = script.restsAfter,
+            .code = beat.codeWish,
             .question = beat.question.value_or(Question()),
             .subject = script.subject};
     const auto text = [&](const std::string& shown, const std::string& written) {
@@ -76,7 +77,10 @@ Pin pinOfBeat(const ScriptBeat& script, const PerformedBeat& beat, const Take& t
     };
     words(beat.bold, script.bold);
     words(beat.rest, script.rest);
-    for (std::size_t i = 0; i < beat.eye.size(); ++i) text(beat.eye[i], script.eye[i]);
+    for (std::size_t i = 0; i < script.eye.size(); ++i) text(beat.eye[i], script.eye[i]);
+    for (std::size_t i = 0; i < script.open.size(); ++i) text(beat.open[i], script.open[i]);
+    text(beat.codeWish.manifest, script.code.manifest);
+    text(beat.codeWish.command, script.code.command);
     if (!script.question) return pin;
     words(pin.question.text, script.question->text);
     words(pin.question.why, script.question->why);

@@ -74,6 +74,7 @@ public:
     base::Result<Lesson> make() {
         if (const base::Status status = isWhole(); !status) return status.error();
         if (origin_) out_.variants = origin_->lesson.variants;
+        out_.buildsUp = origin_ && origin_->lesson.buildsUp;
         out_.title = nameless(draft_.title);
         out_.subtitle = nameless(draft_.subtitle);
         out_.note = nameless(draft_.note);
@@ -385,7 +386,9 @@ private:
         for (const std::string& eye : pin.eye)
             if (std::string part = partAsWritten(eye, pin); !part.empty())
                 beat.eye.push_back(std::move(part));
-        beat.open = pin.open;
+        for (const std::string& open : pin.open) beat.open.push_back(asWritten(open, pin));
+        beat.code = {asWritten(pin.code.manifest, pin), pin.code.marks,
+                     asWritten(pin.code.command, pin)};
         beat.closesOthers = pin.closesOthers;
         beat.restsAfter = restOf(pin, place.spot);
         beat.shows = textsShownIn(beat);

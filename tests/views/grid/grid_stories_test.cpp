@@ -120,7 +120,7 @@ private Q_SLOTS:
         QVERIFY2(step->why.text().ends_with("still counts."), step->why.text().c_str());
         views::CanvasScene scene;
         stage.show(scene, window, step);
-        QVERIFY2(textsOf(scene).contains("raised to 8"), qPrintable(textsOf(scene)));
+        QVERIFY2(textsOf(scene).contains("but at least 8"), qPrintable(textsOf(scene)));
     }
 
     void aVolumeOutlivesItsPod() {

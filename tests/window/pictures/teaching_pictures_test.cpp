@@ -22,6 +22,22 @@ class TeachingPicturesTest : public tests::ManualPictures {
         }));
     }
 
+    void presentUntil(const QString& lesson, const std::function<bool()>& isReached) {
+        openShop();
+        present();
+        stage_.session().openLesson(lesson);
+        QTRY_VERIFY_WITH_TIMEOUT(stage_.now().lesson.id == lesson, waitMs);
+        stage_.settle(); // A slow opening shows a modal box, which blocks the keys until it closes.
+        while (!isReached() && !QTest::currentTestFailed()) {
+            const int step = stage_.now().frame.caption.beat;
+            stage_.key(Qt::Key_PageDown);
+            QTRY_VERIFY_WITH_TIMEOUT(stage_.now().rests &&
+                                         (stage_.now().frame.caption.beat > step ||
+                                          !stage_.now().lesson.answers.isEmpty()),
+                                     waitMs);
+        }
+    }
+
 private Q_SLOTS:
     void initTestCase() { prepareAll(); }
     void cleanup() { finishOne(); }
@@ -33,20 +49,20 @@ private Q_SLOTS:
     }
 
     void aQuestion() {
-        openShop();
-        present();
-        stage_.session().openLesson(QStringLiteral("tour-network"));
-        QTRY_VERIFY_WITH_TIMEOUT(stage_.now().lesson.id == "tour-network", waitMs);
-        stage_.settle(); // A slow opening shows a modal box, which blocks the keys until it closes.
-        while (stage_.now().lesson.answers.isEmpty() && !QTest::currentTestFailed()) {
-            const int step = stage_.now().frame.caption.beat;
-            stage_.key(Qt::Key_PageDown);
-            QTRY_VERIFY_WITH_TIMEOUT(stage_.now().rests &&
-                                         (stage_.now().frame.caption.beat > step ||
-                                          !stage_.now().lesson.answers.isEmpty()),
-                                     waitMs);
-        }
+        presentUntil("tour-network", [this] { return !stage_.now().lesson.answers.isEmpty(); });
         shoot("lesson");
+    }
+
+    void aStepWithCode() {
+        presentUntil("deployment-replicaset-pod",
+                     [this] { return stage_.now().frame.caption.beat == 3; });
+        shoot("lesson-code");
+    }
+
+    void aWorkerFromInside() {
+        presentUntil("requests-and-limits",
+                     [this] { return stage_.now().frame.caption.beat == 7; });
+        shoot("worker");
     }
 
     void aRehearsedDemonstration() {

@@ -21,7 +21,7 @@ inline double controlsOverScrollingViewOf(const views::CanvasView& canvas) {
     const auto& scene = *static_cast<const views::CanvasScene*>(canvas.scene());
     const bool scrolls = !canvas.roomForBoard().adjusted(-2, -2, 2, 2).contains(scene.extent());
     const auto* legend = canvas.findChild<QWidget*>("legendButton");
-    return !scrolls ? 0 : legend ? legend->y() : canvas.viewport()->height();
+    return !scrolls ? 0 : legend && legend->isVisible() ? legend->y() : canvas.viewport()->height();
 }
 
 // Without `pixels` it paints into one pixel, which records the same in less time.

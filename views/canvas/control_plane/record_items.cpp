@@ -47,8 +47,7 @@ void drawKeyOfPods(Drawing& d, const Item& item, const QRectF& row) {
     const Words words{.px = 13, .ink = d(Tone::InkSoft)};
     const double r = 0.7 * d.look().px(13);
     QPointF at(row.x(), row.center().y());
-    at.rx() += d.label(at, CanvasText::tr("Running on the workers"),
-                       {.px = 14, .weight = semiBold, .ink = d(Tone::Ink)});
+
     const auto sign = [&](bool outline, bool core, const QString& name) {
         if (!item.scene().placer().isFree(
                 {at.x() + 2, at.y() - r, 21 + 2 * r + d.width(name, words), 2 * r}))
@@ -60,9 +59,16 @@ void drawKeyOfPods(Drawing& d, const Item& item, const QRectF& row) {
         at.rx() += r + 5;
         at.rx() += d.label(at, name, words);
     };
-    sign(true, false, CanvasText::tr("a pod's record"));
-    sign(false, true, CanvasText::tr("its container"));
-    sign(true, true, CanvasText::tr("both"));
+
+    // Until somebody acts, each pod has both halves.
+    if (const Frame& frame = item.scene().frame();
+        frame.teaches || (frame.story && !frame.story->isSetUp)) {
+        at.rx() += d.label(at, CanvasText::tr("Running on the workers"),
+                           {.px = 14, .weight = semiBold, .ink = d(Tone::Ink)});
+        sign(true, false, CanvasText::tr("a pod's record"));
+        sign(false, true, CanvasText::tr("its container"));
+        sign(true, true, CanvasText::tr("both"));
+    }
 
     constexpr double cornerButtons = 22; // In font sizes.
     const QString prefix = toQString(item.scene().layout().namePrefix);
@@ -90,10 +96,15 @@ void drawReported(Drawing& d, const QRectF& section, const QString& record) {
     words.align = Qt::AlignHCenter;
     words.widest = sheet.width() - 12;
     if (!d.fits(record, words, words.widest)) words.px = 12;
+
+    // A name that would be cut leaves what stands before it to the title's line, or to the caption.
+    const bool breaks = !d.fits(record, words, words.widest) && record.contains(": ");
+    const Words above = breaks ? words : softWords(d, Qt::AlignHCenter);
     if (stacks)
-        d.label({sheet.center().x(), sheet.y() + 0.27 * sheet.height()}, whole,
-                softWords(d, Qt::AlignHCenter));
-    d.label({sheet.center().x(), sheet.y() + (stacks ? 0.7 : 0.5) * sheet.height()}, record, words);
+        d.label({sheet.center().x(), sheet.y() + 0.27 * sheet.height()},
+                breaks ? record.section(": ", 0, 0) : whole, above);
+    d.label({sheet.center().x(), sheet.y() + (stacks ? 0.7 : 0.5) * sheet.height()},
+            breaks ? record.section(": ", 1) : record, words);
 }
 
 void drawBand(Drawing& d, const Item& item) {

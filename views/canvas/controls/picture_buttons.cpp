@@ -73,7 +73,10 @@ PictureButtons::PictureButtons(CanvasView& canvas) : CanvasTool(canvas), lastInT
     });
     legend_ = newButton("legendButton");
     legend_->setCheckable(true);
-    connect(legend_, &QAbstractButton::toggled, this, [this] { scene().update(); });
+    connect(legend_, &QAbstractButton::toggled, this, [this] {
+        if (!scene().empty()) follow();
+        scene().update();
+    });
     fit_ = newButton("fitButton");
     connect(fit_, &QAbstractButton::clicked, &canvas, &CanvasView::fit);
     retranslate();
@@ -202,8 +205,10 @@ void PictureButtons::follow() {
         corner.rx() -= width + 2;
         placeButton(button, {corner, QSize(width, height)}, name);
     };
-    placeInCorner(*fit_, tr("Fit"));
-    placeInCorner(*legend_, tr("Legend"));
+    // Each of these two appears once there is something to take back.
+    corner_ = corner;
+    view().isFitted() ? fit_->hide() : placeInCorner(*fit_, tr("Fit"));
+    legendShown() ? placeInCorner(*legend_, tr("Legend")) : legend_->hide();
     // Tiles, folded cards and cards that were moved leave no place in the row.
     const diagram::Box& card = scene().layout().addWorker;
     if (card.empty() && scene().room().addWorker && !scene().board())
@@ -212,7 +217,7 @@ void PictureButtons::follow() {
         placeButton(*add_, inView(card), tr("Add a worker"));
 
     scene().setCornerButtons(
-        view().mapToScene(QRect(corner, fit_->geometry().bottomRight())).boundingRect());
+        view().mapToScene(QRect(corner, corner_ + QPoint(0, height))).boundingRect());
 }
 
 void PictureButtons::drawAddCard(Drawing& d) const {
@@ -263,7 +268,7 @@ void PictureButtons::drawLegend(Drawing& d) const {
         lead = std::max(lead, 2 * half * sign.wide + 8);
         text = std::max(text, d.width(sign.brief, words));
     }
-    const QPointF corner = fit_->geometry().topRight() - QPoint(0, 4);
+    const QPointF corner = corner_ - QPoint(0, 4);
     const double column = lead + text + margin;
     const int all = int(signs.size()) + 1;
     const int rows = std::clamp(int((corner.y() - 3 * margin) / pitch), 1, all);
@@ -299,8 +304,8 @@ QRect PictureButtons::outlined() const {
 void PictureButtons::drawView(Drawing& d) const {
     const Look look = lookOfCorner();
     Drawing corner(d.painter(), look);
-    drawCornerButton(corner, *fit_, fitGlyph());
-    drawCornerButton(corner, *legend_, legendGlyph());
+    if (!fit_->isHidden()) drawCornerButton(corner, *fit_, fitGlyph());
+    if (!legend_->isHidden()) drawCornerButton(corner, *legend_, legendGlyph());
     if (!add_->isHidden() && scene().layout().addWorker.empty())
         drawCornerButton(corner, *add_, plusGlyph());
     if (const QRectF box = outlined(); !box.isEmpty())

@@ -71,6 +71,7 @@ private:
     std::vector<QAbstractButton*> scales_;
     QAbstractButton* legend_;
     QAbstractButton* fit_;
+    QPoint corner_; // The top right one of the row of buttons.
     Control outline_ = Control::None;
     mutable QRectF legendBox_; // Where the legend was last drawn.
 };

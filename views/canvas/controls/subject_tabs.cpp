@@ -147,7 +147,7 @@ void SubjectTabs::setFrame(const Frame& frame) {
 void SubjectTabs::setSubject(cluster::Subject subject) {
     const QSignalBlocker quiet(this);
     setCurrentIndex(
-        int(subject == cluster::Subject::Store ? cluster::Subject::ControlPlane : subject));
+        int(subject >= cluster::Subject::Store ? cluster::Subject::ControlPlane : subject));
 }
 
 QString SubjectTabs::tipOf(int index) const {

@@ -84,10 +84,12 @@ void drawDotsOnLines(Drawing& d, const Item& item) {
 Part partOfShape(const api::ObjectId& id) {
     if (id.kind == "Visitors") return visitorsPart(id.name);
     if (id.kind == "Tray") return {.kind = Part::Kind::Tray};
-    if (id.kind == "etcd")
+    if (id.kind == "Machine") return {.kind = Part::Kind::Machine, .machine = toQString(id.name)};
+    if (id.kind == "etcd" || id.kind == "kubelet")
         return {.kind = Part::Kind::Process,
                 .machine = toQString(id.name),
-                .process = cluster::ProcessKind::Etcd};
+                .process =
+                    id.kind == "etcd" ? cluster::ProcessKind::Etcd : cluster::ProcessKind::Kubelet};
     return id.empty() ? Part() : partOf(id);
 }
 

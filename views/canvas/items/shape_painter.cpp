@@ -78,6 +78,22 @@ void drawScaleButton(Drawing& d, QPointF at, double radius, bool adds) {
     if (adds) d.strokeAt(at, polyline({{0, -arm}, {0, arm}}), d(Tone::Ink), 0.16 * radius);
 }
 
+void drawUse(Drawing& d, const diagram::DrawnShape& shape) {
+    const QRectF bar = toQt(shape.box);
+    const double high = bar.height();
+    const auto upTo = [&](double share, double height) {
+        return QRectF(bar.x(), bar.center().y() - height / 2, std::min(share, 1.0) * bar.width(),
+                      height);
+    };
+    const QColor ink = d(shape.look > ShapeLook::Actor ? borderOfShape(shape) : Tone::Ink);
+
+    d.box(bar, 2, d(Tone::Line));
+    d.box(upTo(shape.reserved, high), 2, d(Tone::Bar, 0.55));
+    d.box(upTo(shape.share, 0.4 * high), 1, ink);
+    if (!shape.dashed)
+        d.box({bar.right() - 0.3 * high, bar.y() - 0.25 * high, 0.3 * high, 1.5 * high}, 1, ink);
+}
+
 void drawShapeGround(Drawing& d, const diagram::DrawnShape& shape, const QColor& hue,
                      double words) {
     const QRectF box = toQt(shape.box);
@@ -116,6 +132,7 @@ void drawShapeGround(Drawing& d, const diagram::DrawnShape& shape, const QColor&
 
     case ShapeForm::Disk: return drawVolume(d, box, hue);
     case ShapeForm::Bar: return drawQuotaBar(d, box, shape.share);
+    case ShapeForm::Use: return drawUse(d, shape);
     case ShapeForm::Dot:
         return d.dot(box.center(), radius,
                      d(shape.look == ShapeLook::Good ? Tone::Running : Tone::RecordLine));
@@ -149,6 +166,7 @@ QColor inkOfLine(const Drawing& d, const diagram::DrawnLine& line, const QColor&
     case diagram::DrawnLine::Kind::Owns: return d(Tone::RecordLine);
     case diagram::DrawnLine::Kind::Thin:
     case diagram::DrawnLine::Kind::Link:
+        if (line.look == ShapeLook::Pale) return d(Tone::Border);
         return d(borderOfShape({.box = {}, .look = std::max(line.look, ShapeLook::Strong)}));
     case diagram::DrawnLine::Kind::Packet: return d(Tone::Ink);
     case diagram::DrawnLine::Kind::Stream: return hue;

@@ -130,6 +130,9 @@ void drawNodeChoice(Drawing& d, const QRectF& box, const cluster::NodeChoice& ch
                 .align = Qt::AlignHCenter,
                 .widest = box.width() - 8,
                 .above = true};
+    // The last way is a verdict without a reason, and needs no lead.
+    if (reason == sentenceText(cluster::waysToSay(choice).back()))
+        return void(d.label(box.center(), reason, words));
     if (box.height() + 1 < twoChoiceLines(d.look())) {
         const QString whole = lead + ' ' + reason;
         d.label(box.center(), d.fits(whole, words, words.widest) ? whole : reason, words);

@@ -210,8 +210,9 @@ diagram::MachineFacts shownFactsOf(const Item& item, bool saysFault) {
 QList<QRectF> drawFacts(Drawing& d, const Item& item, const diagram::MachineFacts& facts,
                         std::span<const diagram::FactLine> lines) {
     // Names are a little smaller in the forms that have no head.
-    const bool isInStrip =
-        item.units.followsView || item.scene().layout().as<diagram::StoreLayout>();
+    const bool isInStrip = item.units.followsView ||
+                           item.scene().layout().as<diagram::StoreLayout>() ||
+                           item.scene().layout().as<diagram::WorkerLayout>();
     const double largestName = !isInStrip ? 16 : item.units.followsView ? 13 : diagram::smallWords;
 
     QList<QRectF> taken;

@@ -1,5 +1,6 @@
 #include "views/editor/yaml/yaml_editor.h"
 
+#include "code/manifest_panel.h"
 #include "manifest/manifest.h"
 #include "views/canvas/object_ids.h"
 #include "views/chrome/chrome.h"
@@ -52,6 +53,7 @@ bool hasInnerComment(const QString& text) {
 YamlEditor::YamlEditor(QWidget* parent)
     : QWidget(parent)
     , hint_(newNamed<QLabel>("soft", this))
+    , mark_(newNamed<QToolButton>("markLines", this))
     , discard_(newNamed<QToolButton>("discardYaml", this))
     , apply_(newNamed<QToolButton>("applyYaml", this))
     , edit_(new YamlTextEdit(this))
@@ -69,7 +71,7 @@ YamlEditor::YamlEditor(QWidget* parent)
     auto* line = newNamed<QFrame>("divider", this);
     line->setFixedHeight(1);
 
-    auto* head = newRow(nullptr, {16, 0, 12, 0}, 6, {title, {hint_, 1}, discard_, apply_});
+    auto* head = newRow(nullptr, {16, 0, 12, 0}, 6, {title, {hint_, 1}, mark_, discard_, apply_});
     newColumn(this, {}, 0, {head, line, {edit_, 1}, message_});
     setObjectName("yamlEditor");
     setFocusProxy(edit_);
@@ -81,6 +83,7 @@ YamlEditor::YamlEditor(QWidget* parent)
     connect(edit_, &YamlTextEdit::typed, this, &YamlEditor::takeTyping);
     connect(edit_, &YamlTextEdit::applyWanted, this, &YamlEditor::apply);
     connect(apply_, &QToolButton::clicked, this, &YamlEditor::apply);
+    connect(mark_, &QToolButton::clicked, this, &YamlEditor::markLines);
     connect(discard_, &QToolButton::clicked, this, &YamlEditor::discard);
     retranslate();
     showObject(false);
@@ -88,6 +91,8 @@ YamlEditor::YamlEditor(QWidget* parent)
 }
 
 void YamlEditor::retranslate() {
+    mark_->setText(tr("Show these lines"));
+    mark_->setToolTip(tr("The class sees this manifest, with the selected lines marked."));
     discard_->setText(tr("Discard"));
     discard_->setToolTip(tr("Forgets what you typed. Ctrl+Z in the text brings it back."));
     apply_->setText(tr("Apply"));
@@ -97,6 +102,23 @@ void YamlEditor::retranslate() {
     hint_->setToolTip(tr("Ctrl+Enter applies. Ctrl+Space completes. Tab indents; after Escape it "
                          "leaves the text."));
     showState();
+}
+
+void YamlEditor::offerMarks(bool offers) {
+    offersMarks_ = offers;
+    showState();
+}
+
+// A selection that ends at the beginning of a line does not have that line.
+void YamlEditor::markLines() {
+    const QTextCursor cursor = edit_->textCursor();
+    const auto lineAt = [this](int position) {
+        return edit_->document()->findBlock(position).blockNumber();
+    };
+    const int last = lineAt(std::max(cursor.selectionStart(), cursor.selectionEnd() - 1));
+
+    Q_EMIT marksWanted(
+        id_, code::pointersOfLines(text().toStdString(), lineAt(cursor.selectionStart()), last));
 }
 
 QString YamlEditor::text() const {
@@ -293,6 +315,7 @@ void YamlEditor::showRemarks(const QVector<YamlRemark>& remarks, bool reveal) {
 
 void YamlEditor::showState() {
     const bool typed = isTyped();
+    mark_->setVisible(offersMarks_ && manifest_ && !typed);
     apply_->setVisible(typed);
     discard_->setVisible(typed);
     const bool loses = typed && hasInnerComment(drafts_.at(id_).text);

@@ -38,6 +38,8 @@ public:
     // Takes the answer to the oldest editWanted() that has had none.
     void showAnswer(const EditAnswer& answer);
 
+    void offerMarks(bool offers); // While a lesson is recorded.
+
     QString text() const;
     bool isTyped() const { return drafts_.contains(id_); }
     // The drafts of all objects, but for those on their way to the API.
@@ -50,6 +52,9 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void editWanted(const maqueta::cluster::EditObjects& act);
+    // The JSON pointers are those of the selected lines.
+    void marksWanted(const maqueta::application::ObjectId& object,
+                     const std::vector<std::string>& pointers);
 
 private:
     struct Sent {
@@ -65,6 +70,7 @@ private:
     void check();
     void showRemarks(const QVector<YamlRemark>& remarks, bool reveal);
     void showState();
+    void markLines();
     bool isAwaited() const;
 
     application::ObjectId id_;
@@ -77,9 +83,11 @@ private:
     int topBeforePreview_ = 0;
     std::map<application::ObjectId, YamlDraft> drafts_;
     std::deque<Sent> sent_;
+    bool offersMarks_ = false;
     QTimer pause_; // Delays the check after a key.
 
     QLabel* hint_;
+    QToolButton* mark_;
     QToolButton* discard_;
     QToolButton* apply_;
     YamlTextEdit* edit_;

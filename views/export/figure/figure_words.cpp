@@ -326,6 +326,8 @@ QString figureTitle(const Frame& frame, const FigureOptions& options) {
     case cluster::Subject::ControlPlane: return ExportText::tr("Control plane");
     case cluster::Subject::Workloads: return ExportText::tr("Workloads");
     case cluster::Subject::Store: return ExportText::tr("Inside etcd");
+    case cluster::Subject::Worker: return ExportText::tr("Inside a worker");
+    case cluster::Subject::Architecture: return ExportText::tr("The architecture of the cluster");
     case cluster::Subject::Traffic: return ExportText::tr("Traffic");
     case cluster::Subject::Application: break;
     }

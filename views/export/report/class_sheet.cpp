@@ -1,9 +1,7 @@
 #include "views/export/report/class_sheet.h"
 
-#include "base/strings.h"
-#include "views/canvas/canvas_scene.h"
 #include "views/export/figure/paragraph.h"
-#include "views/export/screen_sheet.h"
+#include "views/export/report/step_picture.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -14,8 +12,6 @@ constexpr double pageWidth = ReportPages::width;
 constexpr double writingLine = 38; // 8 mm
 constexpr double tickBox = 17;
 constexpr double insideBox = 18;
-constexpr QSize questionPicture(1000, 440);
-constexpr double pictureScale = pageWidth / questionPicture.width();
 
 Words sheetWords(double px, int weight = regular, Tone tone = Tone::Ink) {
     return {.px = px, .weight = weight, .ink = ReportPages::look()(tone)};
@@ -94,56 +90,15 @@ private:
     std::vector<std::pair<QRectF, ReportPages::Paint>> pieces_;
 };
 
-// Returns the stretch of the sheet that has the machines and pods among the parts, and cuts through
-// nothing.
-QRectF bandAround(const QVector<Part>& parts, const Sheet& sheet) {
-    const auto [scene, toSheet] = sheet.placedScene();
-    const QRectF whole({}, sheet.size());
-    const auto bandOf = [&, toSheet = toSheet](const QRectF& box) {
-        const QRectF on = toSheet.mapRect(box);
-        return on.isEmpty() ? QRectF() : QRectF(0, on.top(), whole.width(), on.height());
-    };
-
-    QRectF band;
-    for (const Part& part : parts)
-        if (!part.machine.isEmpty() || part.kind == Part::Kind::Pod)
-            band |= bandOf(scene->boxOf(part));
-    const bool hasRows = scene->layout().as<diagram::ControlPlaneLayout>() != nullptr;
-    if (band.isEmpty() || !hasRows) return whole;
-
-    band |= bandOf(scene->boxOf({.kind = Part::Kind::Network}));
-    for (QRectF before; before != band;) {
-        before = band;
-        for (const Part& part : scene->walk())
-            if (const QRectF other = bandOf(scene->boxOf(part)); other.intersects(band))
-                band |= other;
-    }
-    return band.adjusted(0, -6, 0, 6) & whole;
-}
-
 // On paper nothing is pale, and no arrow or message moves.
-void addPicture(SheetBlock& block, const WebStep& step, const QVector<Part>& about) {
+void addPicture(SheetBlock& block, const WebStep& step) {
     Frame frame = step.frame;
     frame.focus.clear();
     frame.step = nullptr;
     frame.transits = nullptr;
-    const std::shared_ptr<Sheet> sheet = screenSheet(frame, {.size = questionPicture,
-                                                             .transparent = true,
-                                                             .subject = step.subject,
-                                                             .legend = false,
-                                                             .caption = false});
-    const QRectF band = bandAround(about, *sheet);
 
-    block.add(band.height() * pictureScale, [=](Drawing& d, const QRectF& box) {
-        QPainter& painter = d.painter();
-        painter.save();
-        painter.setClipRect(box);
-        painter.translate(box.topLeft());
-        painter.scale(pictureScale, pictureScale);
-        painter.translate(-band.topLeft());
-        sheet->draw(painter, {});
-        painter.restore();
-    });
+    const StepPicture picture = pictureOfStep(frame, step.subject);
+    block.add(picture.height, picture.paint);
     block.space(12);
 }
 
@@ -163,8 +118,7 @@ void addHead(ReportPages& pages, const WebPage& lesson, bool asks) {
                         15, regular, Tone::InkSoft);
 }
 
-// `next` is the step that answers it.
-void addQuestion(ReportPages& pages, int number, const WebStep& step, const WebStep& next) {
+void addQuestion(ReportPages& pages, int number, const WebStep& step) {
     constexpr double radius = 13;
     SheetBlock block;
     block.add(0, [=](Drawing& d, const QRectF& box) {
@@ -177,11 +131,7 @@ void addQuestion(ReportPages& pages, int number, const WebStep& step, const WebS
     block.addText(step.bold, sheetWords(17, semiBold), 2 * radius + 10);
     block.space(8);
 
-    // Only a question about certain machines can do without the rest of the picture.
-    const QVector<Part> asked = step.frame.focus + next.frame.spokenOf;
-    const bool isAboutMachines = base::findBy(asked, &Part::kind, Part::Kind::Machine) &&
-                                 !base::findBy(asked, &Part::kind, Part::Kind::Object);
-    addPicture(block, step, isAboutMachines ? asked + step.frame.spokenOf : QVector<Part>());
+    addPicture(block, step);
 
     QStringList answers;
     for (const QString& answer : step.question->answers)
@@ -222,13 +172,13 @@ ReportPages classSheetOf(const WebPage& lesson) {
 
     int number = 0;
     for (std::size_t i = 0; i + 1 < steps.size(); ++i)
-        if (steps[i].question) addQuestion(pages, ++number, steps[i], steps[i + 1]);
+        if (steps[i].question) addQuestion(pages, ++number, steps[i]);
 
     // The last picture shows what the questions ask.
     if (!asks) {
         SheetBlock picture;
         picture.space(16);
-        addPicture(picture, steps.back(), {});
+        addPicture(picture, steps.back());
         picture.putOn(pages);
     }
     if (steps.back().isTask) addTask(pages, steps.back());

@@ -1,8 +1,9 @@
 #include "views/export/report/lesson_sheet.h"
 
+#include "views/code/code_painter.h"
 #include "views/export/figure/paragraph.h"
 #include "views/export/report/class_sheet.h"
-#include "views/export/screen_sheet.h"
+#include "views/export/report/step_picture.h"
 #include "views/export/sheets.h"
 #include "views/style/texts.h"
 
@@ -11,8 +12,6 @@ namespace {
 
 constexpr std::size_t mostSheetPictures = 4;
 constexpr int mostSheetPages = 2;
-constexpr QSize sheetPicture(1000, 440);
-constexpr double sheetPictureScale = 0.72;
 
 // A question's own step shows its answer, or the action whose result the next step shows. A slow
 // result comes at the end of the lesson.
@@ -58,11 +57,30 @@ private:
             draw(step, text);
         else
             pages.paragraph(text, 13);
+        if (!withPicture && step.frame.code) quote(*step.frame.code);
         for (const WebStep::List& list : step.lists) {
             if (!list.items.isEmpty()) pages.paragraph(list.heading, 13, semiBold);
             for (const QString& item : list.items) pages.paragraph("– " + item, 13);
         }
-        pages.paragraph(step.remark, 12, regular, Tone::InkSoft);
+        pages.paragraph(step.remark, 13, regular, Tone::InkSoft);
+    }
+
+    // A step without a picture has its marked lines, and its command if that is new.
+    void quote(const code::Code& code) {
+        const auto& [manifest, command, room] = code;
+        QStringList marked;
+        for (const std::size_t line : manifest.marked)
+            marked << toQString(manifest.lines[line]).trimmed();
+        if (!marked.isEmpty())
+            pages.paragraph(toQString(manifest.title) + " › " + marked.join(" · "), 13, regular,
+                            Tone::InkSoft);
+
+        if (std::exchange(quoted_, command.title) == command.title || command.empty()) return;
+        const double height =
+            heightOfPanel(std::min(command.lines.size(), room.commandLines - 1), 13);
+        pages.block(height, [panel = command](Drawing& d, const QRectF& box) {
+            drawCommand(d, panel, box, 13);
+        });
     }
 
     // A picture stays on the page of its sentence.
@@ -70,21 +88,12 @@ private:
         const Look look = ReportPages::look();
         const Paragraph words(look, text, {.weight = semiBold, .ink = look(Tone::Ink)},
                               ReportPages::width);
-        const QSizeF size = QSizeF(sheetPicture) * sheetPictureScale;
-        pages.block(words.height() + size.height() + 14, [=](Drawing& d, const QRectF& box) {
+        const StepPicture picture = pictureOfStep(step.frame, step.subject);
+        if (step.frame.code) quoted_ = step.frame.code->command.title;
+
+        pages.block(words.height() + picture.height + 14, [=](Drawing& d, const QRectF& box) {
             words.draw(d, box.topLeft());
-            const QRectF frame(box.topLeft() + QPointF(18, words.height() + 4), size);
-            QPainter& painter = d.painter();
-            painter.save();
-            painter.translate(frame.topLeft());
-            painter.scale(sheetPictureScale, sheetPictureScale);
-            screenSheet(step.frame, {.size = sheetPicture,
-                                     .transparent = true,
-                                     .subject = step.subject,
-                                     .legend = false,
-                                     .caption = false})
-                ->draw(painter, {});
-            painter.restore();
+            picture.paint(d, box.translated(0, words.height() + 4));
         });
     }
 
@@ -104,6 +113,7 @@ private:
     }
 
     std::span<const WebStep> steps_;
+    std::string quoted_; // The last command on the sheet.
 };
 
 // Pictures give way first, and then the last steps.

@@ -6,6 +6,7 @@
 #include "views/canvas/words.h"
 #include "views/export/sheets.h"
 
+#include "views/code/code_painter.h"
 #include "views/style/texts.h"
 
 #include <QFontMetricsF>
@@ -132,6 +133,10 @@ QString subjectSentence(cluster::Subject subject) {
         return ExportText::tr("The picture shows the workloads and the workers.");
     case cluster::Subject::Store:
         return ExportText::tr("The picture shows etcd's keys and members.");
+    case cluster::Subject::Worker:
+        return ExportText::tr("The picture shows the containers and the images of one worker.");
+    case cluster::Subject::Architecture:
+        return ExportText::tr("The picture shows which parts of the cluster talk to each other.");
     case cluster::Subject::Traffic:
         return ExportText::tr("The picture shows the traffic, the Services and the workers.");
     case cluster::Subject::Application: break;
@@ -176,7 +181,10 @@ WebPicture webPicture(const Frame& frame, PictureOptions options, const Progress
                            addDarkClasses(shapes, svgShapes(Sheets(frame, options).svg(progress))),
                        .summary = subjectSentence(options.subject),
                        .size = light.pixels(1)};
-    const QStringList lines = describeParts(picture, light.spoken());
+    QStringList lines = describeParts(picture, light.spoken());
+    if (frame.code)
+        for (const code::Panel* panel : {&frame.code->manifest, &frame.code->command})
+            if (!panel->empty()) lines << textOf(*panel, true);
     picture.packed = QByteArray::fromStdString(base::encodeBase64(
         document::packed(svgOfShapes(shapes, picture.size, lines).toStdString())));
     return picture;

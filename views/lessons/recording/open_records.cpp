@@ -16,6 +16,9 @@ std::vector<std::string> openRecordsOf(const CanvasView& canvas) {
             if (handle.isOpen && !handle.object.empty())
                 names.push_back(nameOfPart(partOf(handle.object)));
 
+    if (const auto* worker = scene.layout().as<diagram::WorkerLayout>())
+        names.push_back("machine " + scene.picture().machines[worker->machine].spec.name);
+
     // Traffic opens the record that is selected.
     if (canvas.subject() == cluster::Subject::Traffic)
         for (const Part& part : scene.marks().selected)

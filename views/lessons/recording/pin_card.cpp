@@ -11,6 +11,7 @@
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScrollArea>
+#include <QTimer>
 #include <QVBoxLayout>
 
 namespace maqueta::views {
@@ -199,8 +200,12 @@ void PinCard::paintEvent(QPaintEvent*) {
     p.drawRoundedRect(QRectF(rect()).adjusted(pen / 2, pen / 2, -pen / 2, -pen / 2), 11, 11);
 }
 
+// Letters that follow the click must not act as commands. A folded card has to open first.
 void PinCard::mousePressEvent(QMouseEvent*) {
+    const bool wasFolded = oneLine_;
     Q_EMIT chosen();
+    if (WordsEdit* field = findChild<WordsEdit*>(); field && wasFolded)
+        QTimer::singleShot(0, field, qOverload<>(&QWidget::setFocus));
 }
 
 void PinCard::focusInEvent(QFocusEvent* event) {

@@ -3,8 +3,13 @@
 #include "app/session/session.h"
 #include "app/window/frame/time_controls.h"
 #include "app/window/frame/view_commands.h"
+#include "app/window/panels/dock_pages.h"
+#include "base/strings.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/object_ids.h"
 #include "views/chrome/caption_strip.h"
+#include "views/editor/editor_panel.h"
+#include "views/editor/yaml/yaml_editor.h"
 #include "views/lessons/lesson_words.h"
 #include "views/lessons/recording/open_records.h"
 
@@ -42,6 +47,8 @@ PinConnections::PinConnections(Workspace& workspace, Recorder& recorder, DraftEd
     connect(&bar, &views::RecordingBar::cardMade, this, &PinConnections::connectCard);
     connect(&bar, &views::RecordingBar::addWanted, this, &PinConnections::add);
     connect(workspace.session, &Session::changed, this, &PinConnections::showMoment);
+    connect(&workspace.dock->editor()->yaml(), &views::YamlEditor::marksWanted, this,
+            &PinConnections::markLines);
     connect(picker_, &views::BoardPicker::left, this, &PinConnections::leave);
     connect(picker_, &views::BoardPicker::picked, this, [this](const Part& part, bool also) {
         chosen_ == CardId::goals ? Q_EMIT goalWanted(part) : pointAt(part, also);
@@ -86,6 +93,7 @@ void PinConnections::connectCard(views::PinCard* card) {
 void PinConnections::setShown(bool shown) {
     if (std::exchange(shown_, shown) == shown) return;
     chosen_.clear();
+    workspace_.dock->editor()->yaml().offerMarks(shown);
     // The keys exist only meanwhile, because an exercise has H, too.
     qDeleteAll(std::exchange(keys_, {}));
     for (const PinSign sign :
@@ -354,6 +362,28 @@ void PinConnections::pointAt(const Part& part, bool also) {
     }
     pin->subject = workspace_.canvas->subject();
     edits_.set(tr("point at a thing"), draft);
+}
+
+// Without a chosen sentence, the lines get a new one. Marking them again takes them back.
+void PinConnections::markLines(const application::ObjectId& object,
+                               const std::vector<std::string>& pointers) {
+    const Pin* chosen = recorder_.draft().pin(CardId::pinOf(chosen_));
+    if (!chosen || chosen->kind == Pin::Kind::Turn) add(PinSign::Sentence);
+
+    Draft draft = recorder_.draft();
+    Pin* pin = draft.pin(CardId::pinOf(chosen_));
+    if (!pin) return;
+
+    const std::string name = views::nameOfPart(views::partOf(object));
+    std::vector<std::string>& marks = pin->code.marks;
+    if (std::exchange(pin->code.manifest, name) != name) marks.clear();
+
+    const auto isMarked = [&](const std::string& pointer) { return base::isAmong(pointer, marks); };
+    const bool takesBack = !pointers.empty() && std::ranges::all_of(pointers, isMarked);
+    std::erase_if(marks, [&](const std::string& mark) { return base::isAmong(mark, pointers); });
+    if (!takesBack) marks.insert(marks.end(), pointers.begin(), pointers.end());
+    if (takesBack && marks.empty()) pin->code.manifest.clear();
+    edits_.set(tr("mark lines"), draft);
 }
 
 void PinConnections::askGoalOfHint(std::size_t index, QPoint at) {

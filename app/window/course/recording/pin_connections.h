@@ -47,6 +47,7 @@ private:
     std::size_t placeHint(lessons::Draft& draft, lessons::Hint hint, double movie) const;
     void removeCard(const QString& id);
     void pointAt(const Part& part, bool also);
+    void markLines(const application::ObjectId& object, const std::vector<std::string>& pointers);
     void askGoalOfHint(std::size_t index, QPoint at);
 
     Recorder& recorder_;

@@ -51,6 +51,10 @@ PinFacts RecordingWords::cardOf(const Pin& pin, Outline::PlacedPin::State state)
         card.foot = names.isEmpty() ? tr("click the diagram to point")
                                     : tr("points at %1").arg(names.join(", "));
     }
+    if (!pin.code.manifest.empty())
+        card.foot = tr("YAML of %1, marked lines: %2")
+                        .arg(views::partName(views::partNamed(pin.code.manifest)))
+                        .arg(pin.code.marks.size());
     if (state == Outline::PlacedPin::State::Lost)
         card.trouble = tr("Its step does not come in this run. Drag its marker to another.");
     if (state == Outline::PlacedPin::State::AfterTurn)
