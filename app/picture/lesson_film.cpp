@@ -36,7 +36,8 @@ views::ExportOutcome exportLessonFilm(const lessons::Lesson& lesson, views::Pict
         return views::ExportOutcome{views::ExportOutcome::Kind::Failed,
                                     ExportText::tr("%1 is not written: %2").arg(path, why)};
     };
-    const auto opened = lessonPlayer(lesson, {});
+    const auto opened =
+        lessonPlayer(lesson, {.progress = [](sim::Duration, sim::Duration) { return true; }});
     if (!opened) return failed(views::errorText(opened.error()));
     Player& player = **opened;
     player.play();
@@ -47,7 +48,7 @@ views::ExportOutcome exportLessonFilm(const lessons::Lesson& lesson, views::Pict
     double heldMs = 0; // For so long a question, or the last step, has stood.
     for (int frames = 0;; ++frames) {
         if (frames * lessonFrameMs > longestLessonFilmMinutes * 60'000)
-            return failed(ExportText::tr("a lesson's film may take %1 minutes at most")
+            return failed(ExportText::tr("a lesson's animation may take %1 minutes at most")
                               .arg(longestLessonFilmMinutes));
 
         const auto moment = player.moment();

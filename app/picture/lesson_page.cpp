@@ -108,10 +108,21 @@ QString onlyLanguageOf(const lessons::Lesson& lesson) {
     return lesson.title.es.empty() ? "en" : lesson.title.en.empty() ? "es" : "";
 }
 
-// A slide has only the caption for a question's answers, and for the task.
-void putIntoCaption(WebStep& step) {
-    if (step.isTask) step.bold = step.heading;
-    if (step.question) step.frame.caption.rest = views::answersInLine(step.question->answers);
+// A slide has only the caption for a question's answers, for the right one, and for the task.
+void putIntoCaptions(std::vector<WebStep>& steps) {
+    const WebStep::Question* asked = nullptr;
+    for (WebStep& step : steps) {
+        if (step.isTask) step.bold = step.heading;
+        if (step.question) step.frame.caption.rest = views::answersInLine(step.question->answers);
+        if (asked) {
+            const QString letter = views::letterOf(std::size_t(asked->right.indexOf(true)));
+            step.bold = views::LessonText::tr("It is %1. %2").arg(letter, step.bold);
+            step.frame.caption = {.bold = step.bold,
+                                  .rest = (step.rest + ' ' + asked->why).trimmed(),
+                                  .beat = step.frame.caption.beat};
+        }
+        asked = step.question ? &*step.question : nullptr;
+    }
 }
 
 views::ExportOutcome exportAs(const lessons::Lesson& lesson, const QString& file, LessonPdf pdf) {
@@ -130,7 +141,7 @@ views::ExportOutcome exportAs(const lessons::Lesson& lesson, const QString& file
         return views::exportLessonSheet(*page, pdf == LessonPdf::TeachersSheet, file,
                                         platform::replaceFile);
 
-    for (WebStep& step : page->steps) putIntoCaption(step);
+    putIntoCaptions(page->steps);
     return views::exportSlides(*page, {}, file, platform::replaceFile);
 }
 

@@ -181,15 +181,26 @@ void MomentMaker::setSubject(cluster::Subject subject) {
     if (subject == cluster::Subject::Worker && !worker_) worker_.emplace();
 }
 
+// Returns the node of the last pod that the story follows, or nothing.
+static std::string workerOfStory(const views::Frame& frame, const cluster::Picture& picture) {
+    std::string node;
+    if (frame.story)
+        for (const auto& step : frame.story->steps)
+            if (const auto* pod = picture.pod(step->pod.ns, step->pod.name);
+                pod && pod->machine >= 0)
+                node = picture.machineAt(pod->machine)->spec.name;
+    return node;
+}
+
 void MomentMaker::addWorker(const Moment& moment, cluster::Picture& picture) const {
     const bool isOfLesson = moment.lesson.subject == cluster::Subject::Worker;
     if (!worker_ && !isOfLesson) return;
 
     const diagram::Director::Told* told =
         moment.frame.leadsIn() ? lookahead_.director().leadingAt(movie_) : playhead_.told();
-    picture.worker = cluster::workerPictureOf(history_.world(), picture,
-                                              isOfLesson ? lesson_->workerAt(told, picture)
-                                                         : worker_.value_or(""));
+    const std::string chosen = isOfLesson ? lesson_->workerAt(told, picture) : worker_.value_or("");
+    picture.worker = cluster::workerPictureOf(
+        history_.world(), picture, chosen.empty() ? workerOfStory(moment.frame, picture) : chosen);
 }
 
 void MomentMaker::addStore(Moment& moment, cluster::Picture& picture) {

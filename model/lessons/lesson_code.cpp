@@ -74,6 +74,34 @@ std::string printableLine(std::string_view line) {
     return base::validUtf8(plain);
 }
 
+// The shell writes its next prompt last, as an error without a line's end.
+std::string outputSince(const shell::Session* session, std::uint64_t offset) {
+    if (!session) return {};
+
+    std::string printed;
+    std::size_t beforePrompt = 0;
+    for (const shell::Printed& each : session->output.since(offset)) {
+        if (each.channel == shell::Channel::Echo) continue;
+
+        printed += each.bytes;
+        beforePrompt = each.channel == shell::Channel::Out
+                           ? printed.size()
+                           : std::max(beforePrompt, printed.rfind('\n') + 1);
+    }
+    return printed.substr(0, beforePrompt);
+}
+
+// A row is marked if the step points at something that it names.
+void markRows(code::Panel& panel, const std::vector<std::string>& eye) {
+    for (std::size_t i = 0; i < panel.lines.size(); ++i) {
+        const std::vector<std::string_view> words = base::wordsOf(panel.lines[i], " /");
+        const auto isNamed = [&](const std::string& part) {
+            return base::isAmong(objectOfPart(part).name, words);
+        };
+        if (std::ranges::any_of(eye, isNamed)) panel.marked.push_back(i);
+    }
+}
+
 std::size_t columnsFor(const code::Panel& manifest) {
     std::size_t columns = leastManifestColumns;
     for (std::size_t i = 0; i < manifest.lines.size(); ++i) {
@@ -96,66 +124,58 @@ LessonCode::LessonCode(const Lesson& lesson) : lesson_(lesson), subject_(lesson.
     }
 }
 
-// How an exercise was prepared would give its solution away.
 void LessonCode::note(const cluster::Intervention& act, const cluster::World& world) {
-    if (lesson_.exercise) return;
+    const std::string line = code::typedLineOf(act);
+    if (line.empty() && (cluster::followsTypedLine(act) || cluster::continuesSession(act))) return;
 
-    if (const std::string line = code::typedLineOf(act); !line.empty()) {
+    readOutput(world);
+    if (!line.empty()) {
         const auto& typed = std::get<cluster::WriteToContainer>(act);
         const shell::Session* session = sessionOfLine(typed, world);
-        command_ = {line, typed, session ? session->output.end() : 0};
-    } else if (!cluster::followsTypedLine(act) && !cluster::continuesSession(act)) {
-        command_ = {code::commandOf(act, world.storeRoot())};
+        typed_.push_back({line, typed, session ? session->output.end() : 0});
     }
+
+    // How an exercise was prepared would give its solution away.
+    if (lesson_.exercise || line == "clear") return;
+    command_ = line.empty() ? code::commandOf(act, world.storeRoot()) : line;
+    isCommandShown_ = false;
 }
 
 void LessonCode::beginStep(const ScriptBeat& script) {
     const cluster::Subject before = std::exchange(subject_, script.subject.value_or(subject_));
-    if (before != subject_ && command_.isShown) command_ = {};
+    if (before != subject_ && isCommandShown_) command_.clear();
+    typedBefore_.push_back(typed_.size());
 }
 
-// The last line without its end is the next prompt.
-std::vector<std::string> LessonCode::recordedOutput(const cluster::World& world) const {
-    const shell::Session* session =
-        command_.typed ? sessionOfLine(*command_.typed, world) : nullptr;
-    if (!session) return {};
+void LessonCode::readOutput(const cluster::World& world) {
+    if (typed_.empty() || typed_.back().panel) return;
 
-    std::string printed;
-    for (const shell::Printed& each : session->output.since(command_.offset))
-        if (each.channel != shell::Channel::Echo) printed += each.bytes;
-    printed = code::withMaskedValues(printed.substr(0, printed.rfind('\n') + 1), world.storeRoot());
-
-    std::vector<std::string> lines;
-    for (const std::string_view line : base::wordsOf(printed, "\r\n"))
-        lines.push_back(printableLine(line));
-    return lines;
-}
-
-// A row is marked if the step points at something that it names.
-code::Panel LessonCode::commandPanel(const std::vector<std::string>& eye,
-                                     const cluster::World& world) const {
+    TypedLine& typed = typed_.back();
     const api::ClusterView cluster(world.storeRoot());
-    auto table = code::tableOf(command_.line, cluster, world.now());
-    code::Panel panel{command_.typed ? printableLine(code::withMaskedValues(command_.line, cluster))
-                                     : command_.line,
-                      table ? *std::move(table) : recordedOutput(world)};
+    const std::string printed =
+        code::withMaskedValues(outputSince(sessionOfLine(typed.act, world), typed.offset), cluster);
 
-    for (std::size_t i = 0; i < panel.lines.size(); ++i) {
-        const auto isNamed = [words =
-                                  base::wordsOf(panel.lines[i], " /")](const std::string& part) {
-            return base::isAmong(objectOfPart(part).name, words);
-        };
-        if (std::ranges::any_of(eye, isNamed)) panel.marked.push_back(i);
-    }
-    return panel;
+    typed.panel = {.title = printableLine(code::withMaskedValues(typed.line, cluster))};
+    for (const std::string_view line : base::wordsOf(printed, "\r\n"))
+        typed.panel->lines.push_back(printableLine(line));
 }
 
-base::Result<code::Code> LessonCode::ofStep(const StepCode& wish,
-                                            const std::vector<std::string>& eye,
-                                            const cluster::World& world) {
-    if (!wish.command.empty()) command_ = {wish.command};
-    command_.isShown = true;
-    code::Code code{.command = commandPanel(eye, world)};
+// Of equal lines it is the last before the step, or else the first.
+const LessonCode::TypedLine* LessonCode::typedFor(std::size_t step, const std::string& line) const {
+    const TypedLine* found = nullptr;
+    for (std::size_t i = 0; i < typed_.size(); ++i)
+        if (typed_[i].line == line && (!found || i < typedBefore_[step])) found = &typed_[i];
+    return found;
+}
+
+base::Result<code::Code> LessonCode::ofStep(const StepCode& wish, const cluster::World& world) {
+    if (!wish.command.empty()) command_ = wish.command;
+    isCommandShown_ = true;
+    if (!typedBefore_.empty()) typedBefore_.back() = typed_.size();
+
+    code::Code code{.command = {command_}};
+    if (auto table = code::tableOf(command_, world.storeRoot(), world.now()))
+        code.command.lines = *std::move(table);
 
     if (!wish.manifest.empty()) manifests_[subject_] = wish.manifest;
     if (!manifests_.contains(subject_)) return code;
@@ -170,6 +190,17 @@ base::Result<code::Code> LessonCode::ofStep(const StepCode& wish,
     if (!panel) return panel.error();
     code.manifest = *std::move(panel);
     return code;
+}
+
+void LessonCode::finish(Performance& performance, const cluster::World& world) {
+    readOutput(world);
+    for (std::size_t i = 0; i < performance.beats.size(); ++i) {
+        code::Panel& command = performance.beats[i].code.command;
+        if (const TypedLine* typed = typedFor(i, command.title); typed && command.lines.empty())
+            command = typed->panel.value_or(command);
+        markRows(command, performance.beats[i].eye);
+    }
+    reserveRoom(performance);
 }
 
 void LessonCode::reserveRoom(Performance& performance) const {

@@ -2,7 +2,9 @@
 //
 // The command is that of the last action or typed line, unless a step names one. The manifest is
 // the last that a step has named. Both stay for the next steps in their view, and are read anew for
-// each, so that they agree with its picture.
+// each, so that they agree with its picture. A step that names a typed line gets its output, even
+// if other lines were typed at the same simulated moment.
+
 #pragma once
 
 #include "cluster/world.h"
@@ -16,30 +18,32 @@ public:
 
     // Call it for each action that the class sees, before it is done.
     void note(const cluster::Intervention& act, const cluster::World& world);
-    // Call it once for each step. The other two get the step with its fields filled.
+    // Call it once for each step. ofStep() gets its wish with the fields filled.
     void beginStep(const ScriptBeat& script);
-    base::Result<code::Code> ofStep(const StepCode& wish, const std::vector<std::string>& eye,
-                                    const cluster::World& world);
+    base::Result<code::Code> ofStep(const StepCode& wish, const cluster::World& world);
 
-    // Gives all steps of a view the room that their largest panels need.
-    void reserveRoom(Performance& performance) const;
+    // Adds what typed lines have printed, and gives all steps of a view the room that their largest
+    // panels need.
+    void finish(Performance& performance, const cluster::World& world);
 
 private:
-    struct Command {
-        std::string line = {};
-        // Where it was typed, and where its output begins in that session's log.
-        std::optional<cluster::WriteToContainer> typed = {};
-        std::uint64_t offset = 0;
-        bool isShown = false;
+    struct TypedLine {
+        std::string line;
+        cluster::WriteToContainer act;
+        std::uint64_t offset = 0;              // Where its output begins in its session's log.
+        std::optional<code::Panel> panel = {}; // It is read when the next action comes.
     };
 
-    std::vector<std::string> recordedOutput(const cluster::World& world) const;
-    code::Panel commandPanel(const std::vector<std::string>& eye,
-                             const cluster::World& world) const;
+    void readOutput(const cluster::World& world);
+    const TypedLine* typedFor(std::size_t step, const std::string& line) const;
+    void reserveRoom(Performance& performance) const;
 
     const Lesson& lesson_;
     cluster::Subject subject_;
-    Command command_;
+    std::string command_;
+    bool isCommandShown_ = false;
+    std::vector<TypedLine> typed_;
+    std::vector<std::size_t> typedBefore_;              // So many lines, for each step.
     std::map<cluster::Subject, std::string> manifests_; // Each is named as a part.
 };
 

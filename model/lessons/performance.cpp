@@ -42,7 +42,7 @@ public:
         while (restsAt_ && !lesson_.exercise)
             if (Status status = goOn(); !status) return status.error();
         if (Status status = comeToTurn(); !status) return status.error();
-        code_.reserveRoom(out_);
+        code_.finish(out_, world_);
         return Start{std::move(out_), std::move(world_), std::move(values_)};
     }
 
@@ -95,7 +95,7 @@ private:
         if (Status status = setStage(); !status) return status;
         playing_ = true;
         awaitNextBeat();
-        out_.introCode = *code_.ofStep({}, {}, world_);
+        out_.introCode = *code_.ofStep({}, world_);
         const base::Sentence place{MAQUETA_TEXT("Refusals", "the first sentence")};
         Status status = fill(lesson_.introBold, out_.introBold, place);
         return status.ok() ? fill(lesson_.introRest, out_.introRest, place) : status;
@@ -331,7 +331,7 @@ private:
     Status addCode(PerformedBeat& beat, const base::Sentence& place) {
         if (beat.eye.empty() && !beat.codeWish.marks.empty()) beat.eye = {beat.codeWish.manifest};
 
-        auto code = code_.ofStep(beat.codeWish, beat.eye, world_);
+        auto code = code_.ofStep(beat.codeWish, world_);
         if (!code) return restsAt_ ? Status() : wrong(place, sentenceOf(code.error()));
         beat.code = *std::move(code);
         return {};

@@ -2456,12 +2456,12 @@
         <translation>líneas más: %1</translation>
     </message>
     <message>
-        <source>columns with only &lt;none&gt;: %1</source>
-        <translation>columnas solo con &lt;none&gt;: %1</translation>
-    </message>
-    <message>
         <source>more columns: %1</source>
         <translation>columnas más: %1</translation>
+    </message>
+    <message>
+        <source>empty columns left out: %1</source>
+        <translation>columnas vacías omitidas: %1</translation>
     </message>
 </context>
 <context>
@@ -4774,10 +4774,6 @@
         <translation>He visto</translation>
     </message>
     <message>
-        <source>a lesson&apos;s film may take %1 minutes at most</source>
-        <translation>la película de una lección puede durar %1 minutos como máximo</translation>
-    </message>
-    <message>
         <source>Inside a worker</source>
         <translation>Dentro de un worker</translation>
     </message>
@@ -4788,6 +4784,10 @@
     <message>
         <source>The picture shows which parts of the cluster talk to each other.</source>
         <translation>La imagen muestra qué partes del clúster hablan entre sí.</translation>
+    </message>
+    <message>
+        <source>a lesson&apos;s animation may take %1 minutes at most</source>
+        <translation>la animación de una lección puede durar %1 minutos como mucho</translation>
     </message>
 </context>
 <context>
@@ -5640,6 +5640,10 @@
     <message>
         <source>an attempt could not be graded: {why}</source>
         <translation>no se pudo calificar un intento: {why}</translation>
+    </message>
+    <message>
+        <source>Whoever gets this file can read the values of its Secrets.</source>
+        <translation>Quien reciba este archivo puede leer los valores de sus Secrets.</translation>
     </message>
 </context>
 <context>
@@ -11483,10 +11487,6 @@
         <translation>Ahora: resuélvelo tú y deja correr el tiempo hasta que funcione.</translation>
     </message>
     <message>
-        <source>Next: add more, and type a title. For an exercise, press T where the students take over.</source>
-        <translation>Ahora: añade más y escribe un título. Para un ejercicio, pulsa T donde empiecen los alumnos.</translation>
-    </message>
-    <message>
         <source>Next: type a title, at the top of this panel.</source>
         <translation>Ahora: escribe un título, arriba en este panel.</translation>
     </message>
@@ -11553,6 +11553,10 @@
     <message>
         <source>YAML of %1, marked lines: %2</source>
         <translation>YAML de %1, líneas marcadas: %2</translation>
+    </message>
+    <message>
+        <source>Next: add more, and type a title. A sentence shows the last command, also one from the terminal (Ctrl+`), and lines that you select in an object&apos;s YAML. For an exercise, press T where the students take over.</source>
+        <translation>Ahora: añade más y escribe un título. Una frase muestra el último comando, también uno del terminal (Ctrl+`), y las líneas que selecciones en el YAML de un objeto. Para un ejercicio, pulsa T donde siguen los alumnos.</translation>
     </message>
 </context>
 <context>
@@ -20551,6 +20555,18 @@
     <message>
         <source>Kubernetes does not measure visits, so it changes nothing.</source>
         <translation>Kubernetes no mide las visitas, así que no cambia nada.</translation>
+    </message>
+    <message>
+        <source>A program runs out of memory</source>
+        <translation>Un programa se queda sin memoria</translation>
+    </message>
+    <message>
+        <source>[You] let a program of {workload} run out of memory.</source>
+        <translation>[Tú] dejas sin memoria a un programa de {workload}.</translation>
+    </message>
+    <message>
+        <source>The kernel kills its container: OOMKilled. The pod&apos;s record stays.</source>
+        <translation>El kernel termina su contenedor: OOMKilled. El registro del pod se queda.</translation>
     </message>
 </context>
 <context>

@@ -38,6 +38,21 @@ private Q_SLOTS:
             start({"lesson", "check", "node-drian"}).errors.contains("did you mean node-drain?"));
     }
 
+    void aLessonBecomesSlidesAndAnAnimation() {
+        write("short.maqueta-lesson", R"({"format": 2, "id": "short", "title": "Short",
+            "stage": {"controlPlanes": 1, "workers": 1},
+            "beats": [{"id": "one", "afterMs": 100, "bold": "One.", "command": "kubectl get no"}]})");
+        const QStringList words{"lesson", "export", "short.maqueta-lesson", "--to"};
+
+        QCOMPARE(start(words + QStringList{"short.pdf", "--slides"}).status, 0);
+        QVERIFY(read("short.pdf").startsWith("%PDF"));
+
+        const auto animation = start(words + QStringList{"short.gif"});
+        if (animation.errors.contains("without libgif")) QSKIP("built without libgif");
+        QCOMPARE(animation.status, 0);
+        QVERIFY(read("short.gif").startsWith("GIF89a"));
+    }
+
     void theFileForTheClassHasNoSolution() {
         QCOMPARE(start({"lesson", "export", exercise_, "--to", "class.maqueta-lesson"}).status, 0);
         const QByteArray file = read("class.maqueta-lesson");

@@ -5,6 +5,7 @@
 #include "code/manifest_panel.h"
 #include "lessons/performance.h"
 #include "test_program.h"
+#include "yaml/yaml.h"
 
 #include <QTest>
 
@@ -20,7 +21,8 @@ const char* const library = R"({
     {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "books"},
      "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "books"}},
       "template": {"metadata": {"labels": {"app": "books"}}, "spec": {"containers": [
-        {"name": "shelf", "image": "nginx:1.27", "envFrom": [{"secretRef": {"name": "key"}}]}]}}}}]},
+                {"name": "shelf", "image": "nginx:1.27",
+         "envFrom": [{"secretRef": {"name": "key"}}]}]}}}}]},
   "acts": [
     {"after": "plain", "afterMs": 100, "do": {"act": "scale", "name": "books", "replicas": 3}},
     {"after": "table", "afterMs": 100, "do": {"act": "exec", "pod": "{pod.default/books}",
@@ -35,7 +37,8 @@ const char* const library = R"({
      "eye": ["pod default/{object}"], "command": "kubectl get pods -o wide"},
     {"id": "typed", "after": "table", "afterMs": 3000, "bold": "It has the word.",
      "manifest": "object Secret default/key"},
-    {"id": "other", "after": "typed", "afterMs": 500, "bold": "Elsewhere.", "subject": "traffic"}]})";
+        {"id": "other", "after": "typed", "afterMs": 500, "bold": "Elsewhere.",
+     "subject": "traffic"}]})";
 
 QString textOf(const code::Excerpt& excerpt) {
     QStringList lines;
@@ -99,6 +102,25 @@ private Q_SLOTS:
         }
     }
 
+    void linesTypedInOnePauseKeepTheirOwnOutput() {
+        lessons::Lesson paused = lesson_;
+        paused.acts.push_back(paused.acts.back());
+        paused.acts.back().what["text"] = "printf unended\n";
+        paused.beats[2].code.command = "printf unended";
+        paused.beats[3].code.command = "echo it is $word";
+
+        const lessons::Performance performance = *lessons::perform(paused);
+        QCOMPARE(base::joined(performance.beats[2].code.command.lines, "|"), "unended");
+        QCOMPARE(base::joined(performance.beats[3].code.command.lines, "|"), "it is ••••••");
+    }
+
+    void aBlockEndsWithItsFieldAndNotWithItsItem() {
+        const auto role = base::Json::parse(R"({"kind": "Role", "metadata": {"name": "r"},
+            "rules": [{"resources": ["pods"], "verbs": ["get"]}]})");
+        QCOMPARE(code::manifestPanel(role, {"/rules/0/resources/*"})->marked.size(), 2U);
+        QCOMPARE(code::manifestPanel(role, {"/rules/0/*"})->marked.size(), 4U);
+    }
+
     void allStepsOfAViewHaveOneRoom() {
         for (const std::size_t number : {1U, 2U, 3U, 4U})
             QCOMPARE(step(number).room, performance_.introCode.room);
@@ -133,8 +155,10 @@ private Q_SLOTS:
                          line + 1);
             }
 
-        QCOMPARE(textOf(code::foldedManifest(step(2).manifest, 8)),
-                 "apiVersion: apps/v1|kind: Deployment|metadata:|name: books|spec:|replicas: 3|"
+        QCOMPARE(textOf(code::foldedManifest(step(2).manifest, 9)),
+                 "apiVersion: apps/v1|kind: Deployment|metadata:|name: books|namespace: "
+                 "default|spec:|replicas: 3|"
+
                  "selector:…|template:…");
     }
 
@@ -152,7 +176,7 @@ private Q_SLOTS:
 
     void eachLineOfTheEditorMarksTheSameLineOfThePanel() {
         const std::string yaml = "# mine\n" + base::joined(step(2).manifest.lines, "\n");
-        const base::Json manifest = lesson_.stage.objects[1];
+        const base::Json manifest = maqueta::manifest::parseYaml(yaml, "mine")->front().json;
         for (int line = 0; line < std::ssize(step(2).manifest.lines); ++line) {
             const auto panel =
                 code::manifestPanel(manifest, code::pointersOfLines(yaml, line + 1, line + 1));
@@ -163,3 +187,4 @@ private Q_SLOTS:
 
 MAQUETA_TEST(CodeTest)
 #include "code_test.moc"
+#include "yaml/yaml.h"

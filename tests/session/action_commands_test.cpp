@@ -17,7 +17,8 @@ class ActionCommandsTest : public QObject {
           "metadata": {"name": "books", "namespace": "library"},
           "spec": {"replicas": 2, "selector": {"matchLabels": {"app": "books"}},
             "template": {"metadata": {"labels": {"app": "books"}}, "spec": {"containers": [
-              {"name": "shelf", "image": "nginx:1.27"}, {"name": "cache", "image": "redis:7"}]}}}})");
+              {"name": "shelf", "image": "nginx:1.27"},
+              {"name": "cache", "image": "redis:7"}]}}}})");
         books.merge_patch(Json::parse(changes));
         return books;
     }

@@ -53,7 +53,7 @@ class LessonPlayed : public QObject {
     }
 
 private Q_SLOTS:
-    // Each press is the next beat, the question before it, or its answer. The teacher tries
+    // Each press is the next beat, or the question before it. The teacher tries
     // something at each, and comes back by the button or by Undo.
     void aRemoteRunsAllOfItDespiteExperiments_data() {
         theCaptionsAreThoseOfTheScriptInItsOrder_data();
@@ -80,11 +80,13 @@ private Q_SLOTS:
         for (const lessons::PerformedBeat& told : beats) {
             if (told.question) {
                 stepTo(told.question->text.en);
-                stepTo(
-                    std::ranges::find_if(told.question->answers, &lessons::Question::Answer::right)
-                        ->text.en);
+                const auto& answers = told.question->answers;
+                const auto right = std::ranges::find_if(answers, &lessons::Question::Answer::right);
+                stepTo(std::string("It is ") + char('A' + (right - answers.begin())) + ". " +
+                       told.bold.en);
+            } else {
+                stepTo(told.bold.en);
             }
-            stepTo(told.bold.en);
         }
         for (std::size_t told = beats.size(); told-- > 0;) {
             player.stepBack();
@@ -113,6 +115,7 @@ private Q_SLOTS:
         const int count = static_cast<int>(played.performance.beats.size());
         const double whole = playUntil(player, [&](const app::Moment& m) {
             const views::Caption& caption = m.frame.caption;
+            if (caption.outcome) return false; // An answer. Its step is then told from its start.
             if (caption.beat != last) {
                 // One after another, each long enough to be read.
                 [&] { QCOMPARE(caption.beat, last + 1); }();

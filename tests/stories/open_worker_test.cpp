@@ -31,7 +31,8 @@ class OpenWorkerTest : public QObject {
            "spec": {"selector": {"matchLabels": {"app": "books"}}, "template": {
              "metadata": {"labels": {"app": "books"}}, "spec": {"containers": [
                {"name": "shelf", "image": "nginx:1.27", "resources": {
-                 "requests": {"cpu": "400m", "memory": "64Mi"}, "limits": {"cpu": "1", "memory": "256Mi"}}}]}}}},
+                 "requests": {"cpu": "400m", "memory": "64Mi"},
+                 "limits": {"cpu": "1", "memory": "256Mi"}}}]}}}},
           {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "books"},
            "spec": {"type": "NodePort", "selector": {"app": "books"}, "ports": [{"port": 80}]}}])"),
                                   "books"});
@@ -90,7 +91,8 @@ private Q_SLOTS:
     void theAutoscalerWakesAtTheAnnouncedRate() {
         act(cluster::ApplyObjects{{Json::parse(R"({"apiVersion": "autoscaling/v1",
             "kind": "HorizontalPodAutoscaler", "metadata": {"name": "books"},
-            "spec": {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "books"},
+            "spec": {"scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment",
+                                        "name": "books"},
                      "maxReplicas": 4, "targetCPUUtilizationPercentage": 70}})")},
                                   "scaler"});
         const auto podsAt = [this](std::int64_t rate) {

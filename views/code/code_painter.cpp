@@ -104,7 +104,7 @@ QString leftOutText(const code::Excerpt& excerpt) {
     if (excerpt.linesLeftOut > 0)
         parts << CanvasText::tr("more lines: %1").arg(excerpt.linesLeftOut);
     if (excerpt.columnsLeftOut > 0)
-        parts << (excerpt.onlyEmptyColumns ? CanvasText::tr("columns with only <none>: %1")
+        parts << (excerpt.onlyEmptyColumns ? CanvasText::tr("empty columns left out: %1")
                                            : CanvasText::tr("more columns: %1"))
                      .arg(excerpt.columnsLeftOut);
     return parts.join(QStringLiteral(" · "));

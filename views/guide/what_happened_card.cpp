@@ -46,7 +46,7 @@ WhatHappenedCard::WhatHappenedCard(QWidget* parent)
 
                newRow({explain_, storyboard_}, 0),
                anotherWay_});
-    for (QToolButton* button : {explain_, anotherWay_, storyboard_})
+    for (QToolButton* button : {copy_, explain_, anotherWay_, storyboard_})
         button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(copy_, &QToolButton::clicked, this, &WhatHappenedCard::copyWanted);
     connect(explain_, &QToolButton::clicked, this, &WhatHappenedCard::explanationWanted);

@@ -459,6 +459,11 @@ void Recorder::put(Pin& pin, double movie, bool fresh) {
 
     const auto beat = take.beat(spot.seq);
     pin.restsAfter = keepsPicture ? seen->frame.picture->now - spot.at : sim::Duration{};
+    // In a pause, many lines are typed at one moment, so the moment does not say which is meant.
+    if (told && (fresh || !draft_.origin))
+        pin.code.command =
+            keepsPicture ? take.lastTypedLine(draft_.begin, seen->frame.picture->now) : "";
+
     if (beat && beat == old) return;
 
     pin.anchor = lessons::anchorAt(spot, take);

@@ -18,6 +18,10 @@ std::string mebibytesText(std::int64_t bytes) {
     return base::Quantity::fromBytes((bytes + mebibyte / 2) / mebibyte * mebibyte).text();
 }
 
+bool ranOutOfMemory(const WorkerPicture::Container& container) {
+    return !container.runs && container.lastEnd == "OOMKilled";
+}
+
 struct UseWords {
     std::string used, limit;
     DrawnShape::Look look = DrawnShape::Look::Plain;
@@ -61,7 +65,7 @@ UseWords wordsOfMemory(const WorkerPicture::Container& container) {
     constexpr double nearLimit = 0.9;
     const WorkerPicture::Use& memory = container.memory;
     UseWords words{mebibytesText(memory.used), mebibytesText(memory.limit)};
-    if (!container.runs && container.lastEnd == "OOMKilled")
+    if (ranOutOfMemory(container))
         return {container.lastEnd, words.limit, DrawnShape::Look::Failed};
 
     if (memory.limit > 0 && double(memory.used) >= nearLimit * double(memory.limit))
@@ -96,8 +100,11 @@ void addContainerRow(ShapeSketch& sketch, std::size_t podShape,
     if (!columns.name.empty()) addContainerName(sketch, podShape, container, columns.name);
 
     if (container.wasStarted) {
+        WorkerPicture::Use memory = container.memory;
+        if (ranOutOfMemory(container)) memory.used = memory.limit; // Its bar stays as it ended.
+
         addUse(sketch, podShape, container.cpu, wordsOfCpu(sketch, container), columns.cpu);
-        addUse(sketch, podShape, container.memory, wordsOfMemory(container), columns.memory);
+        addUse(sketch, podShape, memory, wordsOfMemory(container), columns.memory);
         return;
     }
     TextRow(sketch, podShape, united(columns.cpu, columns.memory))

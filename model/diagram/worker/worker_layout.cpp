@@ -36,7 +36,7 @@ public:
         sketch_.add(DrawnShape{Form::PodBox, free});
         sketch_.add(DrawnLine{
             .kind = DrawnLine::Kind::Thin,
-            .road = {{{free.x + 22 * em_, free.y - 1.8 * em_}, {free.x + 22 * em_, free.y}}},
+            .road = {{{free.x + 4 * em_, free.y - 1.8 * em_}, {free.x + 4 * em_, free.y}}},
             .head = false,
             .look = machine_.plugged ? Look::Plain : Look::Failed});
         free = grown(free, -workerGap * em_);

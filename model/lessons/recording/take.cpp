@@ -1,6 +1,7 @@
 #include "lessons/recording/take.h"
 
 #include "api/names.h"
+#include "code/command.h"
 #include "lessons/values.h"
 #include "machines/options.h"
 #include "picture/picture.h"
@@ -47,6 +48,20 @@ std::string Take::renamed(std::string text, const Instead& instead) const {
             at = text.find(name, at + other.size());
         }
     return text;
+}
+
+std::string Take::lastTypedLine(sim::Time begin, sim::Time at) const {
+    std::string last;
+    for (const auto& act : acts) {
+        if (act->spot.at < begin || act->spot.at > at) continue;
+
+        const std::string line = code::typedLineOf(act->done);
+        if (line.empty()
+                ? !cluster::followsTypedLine(act->done) && !cluster::continuesSession(act->done)
+                : line != "clear")
+            last = line;
+    }
+    return last;
 }
 
 std::string Take::nameless(std::string text) const {

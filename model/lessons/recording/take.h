@@ -52,6 +52,8 @@ struct Take {
     std::string renamed(std::string text, const Instead& instead) const;
     // Writes "web-…" for each generated pod of web.
     std::string nameless(std::string text) const;
+    // Returns the line of the last action from `begin` to `at`, if that was typed in a terminal.
+    std::string lastTypedLine(sim::Time begin, sim::Time at) const;
 };
 
 // Builds a take, and extends it as the run grows. It holds a world, so it must stay on one thread.

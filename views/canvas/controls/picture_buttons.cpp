@@ -211,7 +211,8 @@ void PictureButtons::follow() {
     legendShown() ? placeInCorner(*legend_, tr("Legend")) : legend_->hide();
     // Tiles, folded cards and cards that were moved leave no place in the row.
     const diagram::Box& card = scene().layout().addWorker;
-    if (card.empty() && scene().room().addWorker && !scene().board())
+    const bool isOneWorker = scene().layout().as<diagram::WorkerLayout>() != nullptr;
+    if (card.empty() && scene().room().addWorker && !scene().board() && !isOneWorker)
         placeInCorner(*add_, tr("Add a worker"));
     else
         placeButton(*add_, inView(card), tr("Add a worker"));

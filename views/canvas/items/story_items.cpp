@@ -127,7 +127,9 @@ void drawCargo(Drawing& d, const Item& item) {
 }
 
 void drawLessonLabels(Drawing& d, const Item& item) {
-    const Words words{.px = 14,
+    // Fonts have whole sizes. On a board that is zoomed out, rounding down would be too small.
+    const double least = std::ceil(d.look().smallestText() / d.look().scale);
+    const Words words{.px = std::max(14.0, least / d.look().lettering().factor),
                       .weight = semiBold,
                       .ink = d(Tone::Panel),
                       .align = Qt::AlignHCenter,

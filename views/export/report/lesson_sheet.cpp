@@ -56,8 +56,7 @@ private:
         if (withPicture)
             draw(step, text);
         else
-            pages.paragraph(text, 13);
-        if (!withPicture && step.frame.code) quote(*step.frame.code);
+            quote(step.frame.code ? *step.frame.code : code::Code(), text);
         for (const WebStep::List& list : step.lists) {
             if (!list.items.isEmpty()) pages.paragraph(list.heading, 13, semiBold);
             for (const QString& item : list.items) pages.paragraph("– " + item, 13);
@@ -66,21 +65,29 @@ private:
     }
 
     // A step without a picture has its marked lines, and its command if that is new.
-    void quote(const code::Code& code) {
-        const auto& [manifest, command, room] = code;
-        QStringList marked;
-        for (const std::size_t line : manifest.marked)
-            marked << toQString(manifest.lines[line]).trimmed();
-        if (!marked.isEmpty())
-            pages.paragraph(toQString(manifest.title) + " › " + marked.join(" · "), 13, regular,
-                            Tone::InkSoft);
-
-        if (std::exchange(quoted_, command.title) == command.title || command.empty()) return;
+    void quote(const code::Code& code, const QString& text) {
+        constexpr std::size_t mostOutputLines = 5;
+        const bool isNew = std::exchange(quoted_, code.command.title) != code.command.title;
         const double height =
-            heightOfPanel(std::min(command.lines.size(), room.commandLines - 1), 13);
-        pages.block(height, [panel = command](Drawing& d, const QRectF& box) {
-            drawCommand(d, panel, box, 13);
-        });
+            isNew && !code.command.empty()
+                ? heightOfPanel(std::min(code.command.lines.size(), mostOutputLines), 13)
+                : 0;
+
+        const Look look = ReportPages::look();
+        const Paragraph words(look, text, {.ink = look(Tone::Ink)}, ReportPages::width);
+        pages.block(words.height() + height + 4,
+                    [=, panel = code.command](Drawing& d, const QRectF& box) {
+                        words.draw(d, box.topLeft());
+                        if (height > 0)
+                            drawCommand(d, panel, box.adjusted(0, words.height(), 0, -4), 13);
+                    });
+
+        QStringList marked;
+        for (const std::size_t line : code.manifest.marked)
+            marked << toQString(code.manifest.lines[line]).trimmed();
+        if (!marked.isEmpty())
+            pages.paragraph(toQString(code.manifest.title) + " › " + marked.join(" · "), 13,
+                            regular, Tone::InkSoft);
     }
 
     // A picture stays on the page of its sentence.

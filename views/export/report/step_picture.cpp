@@ -15,8 +15,9 @@ StepPicture pictureOfStep(Frame frame, cluster::Subject subject) {
     const auto heightOf = [](const code::Panel& panel, std::size_t most) {
         return panel.empty() ? 0 : heightOfPanel(std::min(panel.lines.size(), most), codePx);
     };
-    const QRectF manifest(0, pixels.height() * scale, ReportPages::width,
-                          heightOf(code.manifest, mostManifestLines));
+    const QRectF manifest(
+        0, pixels.height() * scale, ReportPages::width,
+        code.manifest.marked.empty() ? 0 : heightOf(code.manifest, mostManifestLines));
     const QRectF command(0, manifest.bottom(), ReportPages::width,
                          heightOf(code.command, mostOutputLines));
 

@@ -51,6 +51,7 @@ PinFacts RecordingWords::cardOf(const Pin& pin, Outline::PlacedPin::State state)
         card.foot = names.isEmpty() ? tr("click the diagram to point")
                                     : tr("points at %1").arg(names.join(", "));
     }
+    if (!pin.code.command.empty()) card.foot = "$ " + QString::fromStdString(pin.code.command);
     if (!pin.code.manifest.empty())
         card.foot = tr("YAML of %1, marked lines: %2")
                         .arg(views::partName(views::partNamed(pin.code.manifest)))
@@ -217,8 +218,9 @@ QString RecordingWords::nextStep(const Recorder& recorder) {
         return tr("Next: let time run until your solution has worked. Then press G, and click on "
                   "the diagram what must be true.");
     if (!exercise && draft.title.empty())
-        return tr("Next: add more, and type a title. For an exercise, press T where the students "
-                  "take over.");
+        return tr("Next: add more, and type a title. A sentence shows the last command, also one "
+                  "from the terminal (Ctrl+`), and lines that you select in an object's YAML. For "
+                  "an exercise, press T where the students take over.");
     if (draft.title.empty()) return tr("Next: type a title, at the top of this panel.");
     if (exercise && draft.task.empty()) return tr("Next: type the task, below the title.");
     if (const QString why = failure(recorder.check()); !why.isEmpty())
