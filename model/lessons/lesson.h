@@ -182,6 +182,8 @@ struct Lesson {
     Words note; // said once beside the film
     // What its film is seen best with in front.
     cluster::Subject subject = cluster::Subject::ControlPlane;
+    bool keepsManifest =
+        false;             // All steps of a view have a manifest, so the diagram stays in place.
     bool buildsUp = false; // The architecture has a part from the first step that points at it.
     Stage stage;
     std::vector<ScriptAct> acts;

@@ -74,21 +74,23 @@ std::string printableLine(std::string_view line) {
     return base::validUtf8(plain);
 }
 
-// The shell writes its next prompt last, as an error without a line's end.
-std::string outputSince(const shell::Session* session, std::uint64_t offset) {
+// The next prompt follows output that has no line's end. It is known if it equals the one before.
+std::string outputSince(const shell::Session* session, std::uint64_t offset,
+                        const std::string& prompt) {
     if (!session) return {};
 
     std::string printed;
-    std::size_t beforePrompt = 0;
-    for (const shell::Printed& each : session->output.since(offset)) {
-        if (each.channel == shell::Channel::Echo) continue;
+    for (const shell::Printed& each : session->output.since(offset))
+        if (each.channel != shell::Channel::Echo) printed += each.bytes;
 
-        printed += each.bytes;
-        beforePrompt = each.channel == shell::Channel::Out
-                           ? printed.size()
-                           : std::max(beforePrompt, printed.rfind('\n') + 1);
-    }
-    return printed.substr(0, beforePrompt);
+    const bool isPromptKnown = !prompt.empty() && printed.ends_with(prompt);
+    return printed.substr(0,
+                          isPromptKnown ? printed.size() - prompt.size() : printed.rfind('\n') + 1);
+}
+
+std::string promptOf(const shell::Session& session) {
+    const std::string text = session.output.text();
+    return text.substr(text.rfind('\n') + 1);
 }
 
 // A row is marked if the step points at something that it names.
@@ -117,6 +119,8 @@ std::size_t columnsFor(const code::Panel& manifest) {
 
 // The steps before the first one with a manifest have its room, so they show it, too.
 LessonCode::LessonCode(const Lesson& lesson) : lesson_(lesson), subject_(lesson.subject) {
+    if (!lesson.keepsManifest) return;
+
     cluster::Subject subject = subject_;
     for (const ScriptBeat& beat : lesson.beats) {
         subject = beat.subject.value_or(subject);
@@ -126,13 +130,18 @@ LessonCode::LessonCode(const Lesson& lesson) : lesson_(lesson), subject_(lesson.
 
 void LessonCode::note(const cluster::Intervention& act, const cluster::World& world) {
     const std::string line = code::typedLineOf(act);
-    if (line.empty() && (cluster::followsTypedLine(act) || cluster::continuesSession(act))) return;
+    const bool isInSession = line.empty() && cluster::continuesSession(act);
+    const bool replacesSession = std::holds_alternative<cluster::ExecInContainer>(act);
+    if (cluster::followsTypedLine(act) || (isInSession && !replacesSession)) return;
 
     readOutput(world);
+    if (isInSession) return;
+
     if (!line.empty()) {
         const auto& typed = std::get<cluster::WriteToContainer>(act);
         const shell::Session* session = sessionOfLine(typed, world);
-        typed_.push_back({line, typed, session ? session->output.end() : 0});
+        typed_.push_back(
+            {line, typed, session ? session->output.end() : 0, session ? promptOf(*session) : ""});
     }
 
     // How an exercise was prepared would give its solution away.
@@ -144,6 +153,7 @@ void LessonCode::note(const cluster::Intervention& act, const cluster::World& wo
 void LessonCode::beginStep(const ScriptBeat& script) {
     const cluster::Subject before = std::exchange(subject_, script.subject.value_or(subject_));
     if (before != subject_ && isCommandShown_) command_.clear();
+    if (!lesson_.keepsManifest) manifests_.clear();
     typedBefore_.push_back(typed_.size());
 }
 
@@ -152,8 +162,8 @@ void LessonCode::readOutput(const cluster::World& world) {
 
     TypedLine& typed = typed_.back();
     const api::ClusterView cluster(world.storeRoot());
-    const std::string printed =
-        code::withMaskedValues(outputSince(sessionOfLine(typed.act, world), typed.offset), cluster);
+    const std::string printed = code::withMaskedValues(
+        outputSince(sessionOfLine(typed.act, world), typed.offset, typed.prompt), cluster);
 
     typed.panel = {.title = printableLine(code::withMaskedValues(typed.line, cluster))};
     for (const std::string_view line : base::wordsOf(printed, "\r\n"))
@@ -213,7 +223,7 @@ void LessonCode::reserveRoom(Performance& performance) const {
     // Until its object exists, a manifest is shown as it will be sent.
     for (std::size_t i = steps.size() - 1; i-- > 0;)
         if (code::Panel& manifest = steps[i].second->manifest;
-            manifest.empty() && steps[i].first == steps[i + 1].first) {
+            lesson_.keepsManifest && manifest.empty() && steps[i].first == steps[i + 1].first) {
             manifest = steps[i + 1].second->manifest;
             manifest.marked.clear();
         }
@@ -225,7 +235,10 @@ void LessonCode::reserveRoom(Performance& performance) const {
         if (!code->command.empty())
             lines = std::max(lines, std::min(1 + code->command.lines.size(), mostCommandLines));
     }
-    for (const auto& [subject, code] : steps) code->room = rooms[subject];
+    for (const auto& [subject, code] : steps) {
+        code->room = rooms[subject];
+        if (!lesson_.keepsManifest && code->manifest.empty()) code->room.manifestColumns = 0;
+    }
 }
 
 } // namespace maqueta::lessons

@@ -1,8 +1,9 @@
 // Follows what the code panels of a lesson show while it is performed.
 //
-// The command is that of the last action or typed line, unless a step names one. The manifest is
-// the last that a step has named. Both stay for the next steps in their view, and are read anew for
-// each, so that they agree with its picture. A step that names a typed line gets its output, even
+// The command is that of the last action or typed line, unless a step names one. It stays for the
+// next steps in its view, and with Lesson::keepsManifest so does a manifest. Both are read anew for
+// each step, so that they agree with its picture.
+// A step that names a typed line gets its output, even
 // if other lines were typed at the same simulated moment.
 
 #pragma once
@@ -30,7 +31,8 @@ private:
     struct TypedLine {
         std::string line;
         cluster::WriteToContainer act;
-        std::uint64_t offset = 0;              // Where its output begins in its session's log.
+        std::uint64_t offset = 0; // Where its output begins in its session's log.
+        std::string prompt = {};
         std::optional<code::Panel> panel = {}; // It is read when the next action comes.
     };
 

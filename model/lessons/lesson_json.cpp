@@ -255,6 +255,7 @@ void lessonFields(FieldIo& io, Lesson& lesson) {
     std::optional subject = lesson.subject;
     knownSubjectField(io, subject);
     lesson.subject = subject.value_or(lesson.subject);
+    io.field(brief("keepsManifest"), lesson.keepsManifest);
     io.field(brief("buildsUp"), lesson.buildsUp);
     io.object("stage", lesson.stage, stageFields);
     io.list(brief("beats"), lesson.beats, scriptBeatFields, mostBeats);

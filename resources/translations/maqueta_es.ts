@@ -2453,11 +2453,11 @@
     </message>
     <message>
         <source>more lines: %1</source>
-        <translation>líneas más: %1</translation>
+        <translation>líneas omitidas: %1</translation>
     </message>
     <message>
         <source>more columns: %1</source>
-        <translation>columnas más: %1</translation>
+        <translation>columnas omitidas: %1</translation>
     </message>
     <message>
         <source>empty columns left out: %1</source>
@@ -25770,6 +25770,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>mark lines</source>
         <translation>marcar líneas</translation>
+    </message>
+    <message>
+        <source>Lines marked in this sentence: %1</source>
+        <translation>Líneas marcadas en esta frase: %1</translation>
     </message>
 </context>
 <context>

@@ -41,7 +41,8 @@ private Q_SLOTS:
     void aLessonBecomesSlidesAndAnAnimation() {
         write("short.maqueta-lesson", R"({"format": 2, "id": "short", "title": "Short",
             "stage": {"controlPlanes": 1, "workers": 1},
-            "beats": [{"id": "one", "afterMs": 100, "bold": "One.", "command": "kubectl get no"}]})");
+            "beats": [{"id": "one", "afterMs": 100, "bold": "One.",
+                       "command": "kubectl get no"}]})");
         const QStringList words{"lesson", "export", "short.maqueta-lesson", "--to"};
 
         QCOMPARE(start(words + QStringList{"short.pdf", "--slides"}).status, 0);

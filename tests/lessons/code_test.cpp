@@ -14,7 +14,7 @@ using namespace maqueta;
 namespace {
 
 const char* const library = R"({
-  "format": 2, "id": "library", "title": "A library", "subject": "workloads",
+  "format": 2, "keepsManifest": true, "id": "library", "title": "A library", "subject": "workloads",
   "stage": {"seed": 5, "controlPlanes": 1, "workers": 2, "objects": [
     {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key"},
      "stringData": {"word": "open-sesame"}},
@@ -67,6 +67,7 @@ private Q_SLOTS:
         const auto performance = lessons::perform(*lesson);
         QVERIFY2(performance.ok(), performance.ok() ? "" : performance.error().text().c_str());
         lesson_ = *lesson;
+
         performance_ = *performance;
     }
 
@@ -126,6 +127,13 @@ private Q_SLOTS:
             QCOMPARE(step(number).room, performance_.introCode.room);
         QCOMPARE(step(1).room.commandLines, 5U);
         QCOMPARE(step(5), code::Code());
+
+        lessons::Lesson recorded = lesson_;
+        recorded.keepsManifest = false;
+        const lessons::Performance performance = *lessons::perform(recorded);
+        for (std::size_t i = 0; i < performance.beats.size(); ++i)
+            QCOMPARE(performance.beats[i].code.room.manifestColumns > 0,
+                     !recorded.beats[i].code.manifest.empty());
     }
 
     void whatALessonLacksIsNamed() {

@@ -175,6 +175,17 @@ private Q_SLOTS:
         QVERIFY(!again->hints.empty());
     }
 
+    void theSampleDraftWithCodeOpensWhole() {
+        QFile file(tests::sourcePath("tests/data/lessons/code-draft.json"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const Draft saved = *draftFromJson(base::Json::parse(file.readAll().toStdString()));
+        const Draft again = *draftFromJson(toJson(saved));
+
+        QCOMPARE(again.pin("pin-5")->code.command, "kubectl describe hpa aula");
+        QCOMPARE(again.pin("pin-7")->code.manifest, "object Deployment default/aula");
+        QCOMPARE(again.pin("pin-7")->code.marks.size(), 3U);
+    }
+
     void aPinFollowsItsBeatOrSaysThatItIsLost() {
         Teacher teacher;
         teacher.act(50, cluster::PowerOff{"worker-2"});

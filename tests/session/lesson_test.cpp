@@ -1,6 +1,7 @@
 // Lessons in the player: the film tells the script's beats and nothing else, holds at its
 // questions, and waits while the person tries something.
 #include "app/course/course.h"
+#include "app/playback/lessons/lesson_stops.h"
 #include "app/playback/player.h"
 #include "machines/options.h"
 #include "picture/picture.h"
@@ -143,6 +144,22 @@ private Q_SLOTS:
         // The last one stays.
         for (int i = 0; i < 600; ++i) player.tick(16);
         QCOMPARE(player.moment()->frame.caption.beat, count);
+    }
+
+    // Its seventh sentence stands at a message that leaves after the next beat.
+    void aRecordedLessonWithCodePlaysToItsEnd() {
+        QFile file(tests::sourcePath("tests/data/lessons/code.maqueta-lesson"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const lessons::Lesson lesson = *lessons::readLesson(file.readAll().toStdString(), "code");
+        const lessons::Performance performance = *lessons::perform(lesson);
+
+        const auto& beats = performance.beats;
+        using Lines = std::vector<std::string>;
+        QVERIFY(beats[1].code.command.lines == Lines{"statefulset.apps/notas env updated"});
+        QCOMPARE(beats[2].code.command.lines.size(), 1U);
+        QVERIFY(beats[4].code.command.lines.at(0).starts_with("Name:"));
+        QCOMPARE(beats[6].code.manifest.marked.size(), 3U);
+        QCOMPARE(app::stopsOf(lesson, performance)->back().moment->frame.caption.beat, 9);
     }
 
     void theFilmIsTheRunThatWasPerformed() {

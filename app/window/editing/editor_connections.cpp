@@ -224,7 +224,7 @@ void EditorConnections::light() {
 }
 
 void EditorConnections::setMoment(const Moment& moment) {
-    controls_->setVisible(onBoard());
+    controls_->setVisible(onBoard() && !moment.frame.teaches);
     if (onBoard()) controls_->setState(moment.frame);
 }
 

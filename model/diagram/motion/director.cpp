@@ -38,12 +38,18 @@ const Director::Cue* Director::cueAt(cluster::RecordSeq seq) const {
     return at != script_.end() && at->seq == seq ? &*at : nullptr;
 }
 
+// A message is recorded before it leaves, so a script that speaks of it may be ahead of later
+// records.
+static sim::Time notBeforeFilm(const MovieMap& film, sim::Time at) {
+    return std::max(at, film.simulatedAt(film.fixedEnd()));
+}
+
 void Director::watch(const cluster::Transit& transit, double shown) {
     if (transit.seq >= scriptEnd_) return;
     // A message can be what a script speaks of: it appears in the film like a beat.
     if (const Cue* cue = cueAt(transit.seq)) {
         FilmBeat film{.seq = transit.seq,
-                      .at = transit.sent,
+                      .at = notBeforeFilm(film_, transit.sent),
                       .captionCharacters = cue->characters,
                       .holds = true};
         film.wait = waitAt(shown);
@@ -102,6 +108,7 @@ void Director::watch(const cluster::Beat& beat, double shown) {
     const bool scripted = beat.seq < scriptEnd_;
     const bool step = !scripted && news == story::Teller::News::Step;
     if (scripted) {
+        film.at = notBeforeFilm(film_, beat.at);
         if (cue) film.captionCharacters = cue->characters;
         film.holds = cue != nullptr;
         // What a script does begins when people have read what was said before.

@@ -74,6 +74,7 @@ public:
     base::Result<Lesson> make() {
         if (const base::Status status = isWhole(); !status) return status.error();
         if (origin_) out_.variants = origin_->lesson.variants;
+        out_.keepsManifest = origin_ && origin_->lesson.keepsManifest;
         out_.buildsUp = origin_ && origin_->lesson.buildsUp;
         out_.title = nameless(draft_.title);
         out_.subtitle = nameless(draft_.subtitle);

@@ -383,7 +383,9 @@ void PinConnections::markLines(const application::ObjectId& object,
     std::erase_if(marks, [&](const std::string& mark) { return base::isAmong(mark, pointers); });
     if (!takesBack) marks.insert(marks.end(), pointers.begin(), pointers.end());
     if (takesBack && marks.empty()) pin->code.manifest.clear();
+    const std::size_t count = marks.size();
     edits_.set(tr("mark lines"), draft);
+    notify(tr("Lines marked in this sentence: %1").arg(count));
 }
 
 void PinConnections::askGoalOfHint(std::size_t index, QPoint at) {
