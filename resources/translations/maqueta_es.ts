@@ -30454,8 +30454,8 @@ GPL-3.0-or-later</translation>
         <translation>Mostrar estas líneas</translation>
     </message>
     <message>
-        <source>The class sees this manifest, with the selected lines marked.</source>
-        <translation>La clase ve este manifiesto, con las líneas seleccionadas marcadas.</translation>
+        <source>The class sees this manifest, and the selected lines stand out.</source>
+        <translation>La clase ve este manifiesto, con las líneas seleccionadas resaltadas.</translation>
     </message>
 </context>
 <context>

@@ -131,7 +131,6 @@ private Q_SLOTS:
         QVERIFY(leg[Question::Where].given(picture->now));
         QVERIFY(!leg[Question::Back].given(picture->now));
         nextBeat(player); // the question
-        nextBeat(player); // its answer
         const cluster::RequestLeg later = nextBeat(player)->frame.picture->request.at(0);
         QVERIFY(later[Question::Which].at < later[Question::Back].at);
     }

@@ -92,7 +92,16 @@ private Q_SLOTS:
     void focusIsSeen() {
         views::CanvasView* view = stage_.canvas();
         view->setFocusedPart({});
-        const QImage before = view->grab().toImage();
+                stage_.settle();
+        QImage before;
+        const auto hasEndedItsTransition = [&] {
+            before = view->grab().toImage();
+            QTest::qWait(200);
+            return view->grab().toImage() == before;
+        };
+        QVERIFY(QTest::qWaitFor(hasEndedItsTransition, tests::waitMs));
+
+
         for (const Part& part : view->parts()) {
             view->setFocusedPart(part);
             QVERIFY2(view->grab().toImage() != before,

@@ -1,5 +1,8 @@
 #include "app/session/lessons/draft_check.h"
 
+#include "base/strings.h"
+#include "lessons/lesson_json.h"
+
 namespace maqueta::app {
 namespace {
 
@@ -69,6 +72,10 @@ void DraftCheck::begin() {
         const auto badMistake = [&](std::size_t index) {
             report([this, index] { result_.badMistakes.push_back(index); });
         };
+        if (base::contains(lessons::toJson(lesson).dump(), R"("kind":"Secret")"))
+            found({lessons::Finding::Level::Note,
+                   {MAQUETA_TEXT("Findings",
+                                 "Whoever gets this file can read the values of its Secrets.")}});
         lessons::check(lesson, {job.cancelled(), found, progress, badMistake});
         return base::Status();
     };

@@ -226,9 +226,12 @@ bool ViewCommands::isNode(const Part& part) const {
 }
 
 void ViewCommands::fillPartMenu(QMenu& menu, const Part& part, QPoint) {
-    if (part.kind != Part::Kind::Machine || !isNode(part) ||
-        workspace_.canvas->subject() == Subject::Worker)
-        return;
+    if (part.kind != Part::Kind::Machine || !isNode(part)) return;
+
+    const cluster::Picture& picture = *workspace_.canvas->currentFrame().picture;
+    const bool isWorker =
+        picture.machine(part.machine.toStdString())->spec.role == cluster::Role::Worker;
+    if (!isWorker || workspace_.canvas->subject() == Subject::Worker) return;
 
     menu.addAction(tr("Look inside"), this, [this, part] {
         workspace_.canvas->select({part});

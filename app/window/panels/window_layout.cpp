@@ -12,7 +12,7 @@ namespace {
 
 constexpr QSize leastCanvas(560, 280);
 constexpr QSize leastBoard(420, leastCanvas.height());
-constexpr QSize leastPresentedCanvas(760, 330);
+constexpr QSize leastPresentedCanvas(760, 420);
 constexpr int usualDockHeight = 264; // Twelve lines of a terminal.
 constexpr int usualFormHeight = 224; // A heading and three rows of fields.
 constexpr int lowPageHeight = 174;   // A heading, three table rows and a footer.

@@ -1,9 +1,7 @@
 #include "lessons/exercise/check.h"
 
-#include "base/strings.h"
 #include "lessons/exercise/start.h"
 #include "lessons/exercise/student_run.h"
-#include "lessons/lesson_json.h"
 
 #include <algorithm>
 
@@ -77,10 +75,6 @@ public:
         else if (!lesson_.beats.empty())
             say(Level::Passed, MAQUETA_TEXT("Findings", "The moment of every sentence comes."));
         if (start && lesson_.exercise) checkExercise(*lesson_.exercise, *start);
-        if (!lesson_.isBuiltIn && base::contains(toJson(lesson_).dump(), R"("kind":"Secret")"))
-            say(Level::Note,
-                MAQUETA_TEXT("Findings",
-                             "Whoever gets this file can read the values of its Secrets."));
         for (Finding& finding : checkWords(lesson_)) tell(std::move(finding));
         if (stopped()) findings_.push_back({Level::Failed, sentenceOf(cancelled())});
         return std::move(findings_);

@@ -102,19 +102,23 @@ private Q_SLOTS:
         canvas_->setFrame(frame);
         for (const char* name : {"Add a worker", "Take a snapshot", "Restore snapshot 4…"})
             QVERIFY2(!button(name) && !words().contains(name), name);
+        buttons_->setLegendShown(true);
         QVERIFY(button("Legend"));
+        buttons_->setLegendShown(false);
     }
 
     void theLegendOpensOverThePicture() {
         const QRectF seen = canvas_->seen();
         QVERIFY(!words().contains("etcd's leader"));
-        click("Legend");
-        QVERIFY(buttons_->legendShown());
+        QVERIFY(!button("Legend") && !button("Fit"));
+        buttons_->setLegendShown(true);
         QVERIFY(words().contains("etcd's leader") && words().contains("Help › All symbols"));
         QCOMPARE(canvas_->seen(), seen);
         canvas_->zoomBy(2);
         click("Fit");
         QCOMPARE(canvas_->seen(), seen);
+        click("Legend");
+        QVERIFY(!buttons_->legendShown() && !button("Fit"));
     }
 
     void everyControlHasItsOwnOutline() {

@@ -1,6 +1,7 @@
 // What a canvas has painted, in the order of painting. Lengths are in pixels of the viewport.
 #pragma once
 
+#include "diagram/application/worker_line.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 
@@ -20,8 +21,10 @@ struct Painting {
 inline double controlsOverScrollingViewOf(const views::CanvasView& canvas) {
     const auto& scene = *static_cast<const views::CanvasScene*>(canvas.scene());
     const bool scrolls = !canvas.roomForBoard().adjusted(-2, -2, 2, 2).contains(scene.extent());
-    const auto* legend = canvas.findChild<QWidget*>("legendButton");
-    return !scrolls ? 0 : legend && legend->isVisible() ? legend->y() : canvas.viewport()->height();
+    const double lineOfWorkers =
+        scene.board() ? diagram::WorkerLine::height * scene.unitOfWorkerLine() * scene.look().scale
+                      : 0;
+    return scrolls ? canvas.viewport()->height() - lineOfWorkers : 0;
 }
 
 // Without `pixels` it paints into one pixel, which records the same in less time.

@@ -92,7 +92,7 @@ YamlEditor::YamlEditor(QWidget* parent)
 
 void YamlEditor::retranslate() {
     mark_->setText(tr("Show these lines"));
-    mark_->setToolTip(tr("The class sees this manifest, with the selected lines marked."));
+    mark_->setToolTip(tr("The class sees this manifest, and the selected lines stand out."));
     discard_->setText(tr("Discard"));
     discard_->setToolTip(tr("Forgets what you typed. Ctrl+Z in the text brings it back."));
     apply_->setText(tr("Apply"));
