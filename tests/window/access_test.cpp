@@ -92,7 +92,7 @@ private Q_SLOTS:
     void focusIsSeen() {
         views::CanvasView* view = stage_.canvas();
         view->setFocusedPart({});
-                stage_.settle();
+        stage_.settle();
         QImage before;
         const auto hasEndedItsTransition = [&] {
             before = view->grab().toImage();
@@ -100,7 +100,6 @@ private Q_SLOTS:
             return view->grab().toImage() == before;
         };
         QVERIFY(QTest::qWaitFor(hasEndedItsTransition, tests::waitMs));
-
 
         for (const Part& part : view->parts()) {
             view->setFocusedPart(part);

@@ -142,7 +142,7 @@ std::optional<views::Caption> LessonShow::questionCaption(const Told* told) cons
 
     // The answer has the picture of its step, so it also has that step's sentence.
     const lessons::PerformedBeat& beat = performance_.beats[passed_ - 1];
-    said = {.beat = cueOfAnswer(), .of = int(performance_.beats.size())};
+    said = {.bold = {}, .rest = {}, .beat = cueOfAnswer(), .of = int(performance_.beats.size())};
     said.bold = (isRight   ? LessonText::tr("Right, %1. %2")
                  : chosen_ ? LessonText::tr("Not quite, it is %1. %2")
                            : LessonText::tr("It is %1. %2"))

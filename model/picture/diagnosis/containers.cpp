@@ -2,6 +2,7 @@
 // Ready.
 #include "api/kinds/pod_rest.h"
 #include "api/view/references.h"
+#include "base/check.h"
 #include "base/strings.h"
 #include "base/utf8.h"
 #include "cluster/world.h"
@@ -10,7 +11,6 @@
 #include "node/pod/needs.h"
 #include "picture/diagnosis/diagnosis_maker.h"
 #include "shell/errno.h"
-#include "base/check.h"
 
 #include <algorithm>
 
