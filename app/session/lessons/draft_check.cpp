@@ -53,6 +53,7 @@ void DraftCheck::ask(std::optional<lessons::Lesson> lesson, std::vector<lessons:
     show();
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns the queued call.
 void DraftCheck::begin() {
     if (!lesson_) return;
     const auto check = [this, lesson = *lesson_](Job& job) {
@@ -86,6 +87,7 @@ void DraftCheck::begin() {
         show();
     });
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 void DraftCheck::show() {
     std::vector<lessons::Finding>& all = result_.findings;
