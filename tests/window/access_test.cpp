@@ -92,14 +92,12 @@ private Q_SLOTS:
     void focusIsSeen() {
         views::CanvasView* view = stage_.canvas();
         view->setFocusedPart({});
+
+        // The panel of the last selection may have begun a transition. A jump in time cuts it.
         stage_.settle();
-        QImage before;
-        const auto hasEndedItsTransition = [&] {
-            before = view->grab().toImage();
-            QTest::qWait(200);
-            return view->grab().toImage() == before;
-        };
-        QVERIFY(QTest::qWaitFor(hasEndedItsTransition, tests::waitMs));
+        view->grab();
+        stage_.goTo(stage_.picture().now + sim::seconds(5));
+        const QImage before = view->grab().toImage();
 
         for (const Part& part : view->parts()) {
             view->setFocusedPart(part);
