@@ -1,5 +1,6 @@
 #include "views/code/code_view.h"
 
+#include "views/chrome/chrome.h"
 #include "views/chrome/widgets.h"
 #include "views/code/code_painter.h"
 
