@@ -170,7 +170,7 @@ void LessonCode::readOutput(const cluster::World& world) {
         typed.panel->lines.push_back(printableLine(line));
 }
 
-// Of equal lines it is the last before the step, or else the first.
+// Returns the last such line that was typed before the step, or else the first after it.
 const LessonCode::TypedLine* LessonCode::typedFor(std::size_t step, const std::string& line) const {
     const TypedLine* found = nullptr;
     for (std::size_t i = 0; i < typed_.size(); ++i)

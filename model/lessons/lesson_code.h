@@ -33,7 +33,7 @@ private:
         cluster::WriteToContainer act;
         std::uint64_t offset = 0; // Where its output begins in its session's log.
         std::string prompt = {};
-        std::optional<code::Panel> panel = {}; // It is read when the next action comes.
+        std::optional<code::Panel> panel = {}; // Empty until the next action comes.
     };
 
     void readOutput(const cluster::World& world);

@@ -14,7 +14,7 @@ struct NextGrowth {
     std::string workload;
     std::int64_t visitors = 0; // A second, rounded to two digits.
 };
-// Of the autoscaler that the group would wake first. One visitor may cost a workload several calls.
+// Looks at the autoscaler that the group would wake first. One visit may cause several calls.
 std::optional<NextGrowth> nextGrowthOf(const Picture& picture, const VisitorsPicture& group);
 
 } // namespace maqueta::cluster

@@ -26,7 +26,7 @@ public:
         return std::size_t(std::max(0.0, room / codePitch + 0.01));
     }
 
-    // It is the room of a line that begins so many font sizes inside.
+    // Returns how many characters fit on a line. `indent` is in font sizes.
     std::size_t characters(double indent = 0) const {
         return std::size_t(
             std::max(1.0, (box_.width() / px_ - 2 * codePad - indent) / codeLetter + 0.01));

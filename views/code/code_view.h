@@ -15,7 +15,7 @@ public:
 
     explicit CodeView(Kind kind, QWidget* parent = nullptr);
 
-    // It is hidden while the code keeps no room for it.
+    // Hides this widget if Code::room has no space for its panel.
     void setCode(const code::Code& code, double px);
 
 protected:

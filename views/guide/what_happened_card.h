@@ -29,7 +29,7 @@ Q_SIGNALS:
     void foldWanted(int row);
     void closeWanted();
     void storyboardWanted();
-    // These are about the current row.
+    // The next signals concern the current row.
     void copyWanted();
     void explanationWanted();
     void anotherWayWanted();

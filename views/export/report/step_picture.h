@@ -11,7 +11,7 @@ struct StepPicture {
     ReportPages::Paint paint;
 };
 
-// It is as wide as the page. The code stands below the diagram, so that this keeps the width.
+// The code stands below the diagram, so that the diagram has the page's whole width.
 StepPicture pictureOfStep(Frame frame, cluster::Subject subject);
 
 } // namespace maqueta::views
