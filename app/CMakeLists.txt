@@ -46,6 +46,8 @@ add_library(maqueta_spanish OBJECT)
 target_link_libraries(maqueta_spanish PRIVATE Qt6::Core)
 qt_add_lrelease(maqueta_spanish TS_FILES ${spanish} QM_FILES_OUTPUT_VARIABLE compiled)
 qt_add_resources(maqueta_spanish i18n PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${compiled})
+# A compiled catalogue cannot list its patterns, which views/terminal/remarks.h needs.
+qt_add_resources(maqueta_spanish patterns PREFIX /i18n BASE ${CMAKE_SOURCE_DIR}/resources/translations FILES ${spanish})
 include(${CMAKE_SOURCE_DIR}/resources/translations/lupdate.cmake)
 add_custom_target(texts COMMAND ${lupdate} -ts ${spanish} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR} VERBATIM)
 

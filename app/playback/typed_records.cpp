@@ -17,10 +17,18 @@ bool needsRecord(const story::Written& written, const story::Story& story, bool 
     return isTold && (written.id.kind != "Pod" || story.goal == story::Goal::Request);
 }
 
+// The kubelet names the mirror of a static pod after its node.
+bool isMirror(const cluster::PodPicture& pod, const cluster::Picture& picture) {
+    const cluster::MachinePicture* node = picture.machineAt(pod.machine);
+    return node && !pod.system && pod.workload == pod.name && pod.name.ends_with('-' + node->name);
+}
+
 std::string kubeconfigOfTerminal(const cluster::World& world) {
     for (const network::MachineId id : world.existingMachines()) {
         const cluster::MachineSpec& spec = world.machine(id).spec;
-        if (spec.role != cluster::Role::Client) continue;
+        const bool isAsInCourses = world.configuration().machines.asInCourses;
+        if (spec.role != (isAsInCourses ? cluster::Role::ControlPlane : cluster::Role::Client))
+            continue;
 
         const shell::Tree* files = world.volumes().find(node::machineVolumeName(spec.name));
         const shell::File* file = files ? files->find("/root/.kube/config") : nullptr;
@@ -61,6 +69,13 @@ void TypedRecords::addTo(cluster::Picture& picture, const cluster::World& world,
     for (const api::ObjectId& id : director.typedEarlierAt(movie))
         if (id.kind != "Node")
             records.push_back(cluster::recordPictureOf(id, false, view, picture));
+    for (const cluster::PodPicture& pod : picture.pods) {
+        if (!isMirror(pod, picture)) continue;
+
+        const api::ObjectId id{"Pod", pod.ns, pod.name};
+        if (std::ranges::count(records, id, &cluster::RecordPicture::id) == 0)
+            records.push_back(cluster::recordPictureOf(id, false, view, picture));
+    }
     if (!records.empty()) picture.contextNamespace = contextNamespaceIn(world);
 
     for (const auto& story : director.storiesAt(movie)) {

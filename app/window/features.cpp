@@ -15,6 +15,7 @@
 #include "app/window/course/results/results_connections.h"
 #include "app/window/editing/editor_connections.h"
 #include "app/window/editing/remedy_offer.h"
+#include "app/window/editing/view_offer.h"
 #include "app/window/experiments/other_ways.h"
 #include "app/window/experiments/placing_acts.h"
 #include "app/window/experiments/visitors_gauge.h"
@@ -36,6 +37,7 @@ void addFeatures(Workspace& workspace) {
     auto* objects = new ObjectActs(workspace);
     new EditorConnections(workspace, *objects);
     new RemedyOffer(workspace);
+    new ViewOffer(workspace);
     new FileCommands(workspace, *objects);
     new ClientCommands(workspace);
     new PlacingActs(workspace);

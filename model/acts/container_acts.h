@@ -86,9 +86,10 @@ struct ConnectToPod {
     friend bool operator==(const ConnectToPod&, const ConnectToPod&) = default;
 };
 
-// Makes the registry have this image, whatever the catalogue says.
+// Puts an image on every node and into the registry, whatever the catalogue says.
 struct PublishImage {
     std::string image;
+    bool onlyOnNodes = false;
     friend bool operator==(const PublishImage&, const PublishImage&) = default;
 };
 

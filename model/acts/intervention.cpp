@@ -136,7 +136,8 @@ ActEffect effectOf(const Intervention& act) {
         return visitors->perSecond == 0 ? ActEffect::VisitorsLeave : ActEffect::VisitorsCome;
     const auto* program = std::get_if<Misbehave>(&act);
     if (program)
-        return program->how == Misbehave::How::Silent || program->how == Misbehave::How::Slow
+        return base::isAmong(program->how, std::array{Misbehave::How::Silent, Misbehave::How::Slow,
+                                                      Misbehave::How::FailsProbes})
                    ? ActEffect::ProgramHangs
                    : ActEffect::ProgramChanges;
     if (isAnyOf<StartProcess, HealEverything, DisarmAlarms>(act)) return ActEffect::Repairs;
@@ -243,6 +244,18 @@ base::Sentence sentenceOf(const Intervention& act) {
                 case Misbehave::How::Slow:
                     pattern = MAQUETA_TEXT("Interventions", "make {object} answer slowly");
                     break;
+                case Misbehave::How::NoImage:
+                    pattern = MAQUETA_TEXT("Interventions",
+                                           "say that the image of {object} cannot be pulled");
+                    break;
+                case Misbehave::How::FailsProbes:
+                    pattern = MAQUETA_TEXT("Interventions",
+                                           "say that the image of {object} fails its probes");
+                    break;
+                case Misbehave::How::KeepsCrashing:
+                    pattern = MAQUETA_TEXT("Interventions",
+                                           "say that the image of {object} keeps crashing");
+                    break;
                 case Misbehave::How::Well:
                     pattern = MAQUETA_TEXT("Interventions", "make {object} answer again");
                     break;
@@ -282,8 +295,11 @@ base::Sentence sentenceOf(const Intervention& act) {
                                 {{"object", a.to.empty() ? a.pod : nameOfAim(a.to)}}};
             },
             [](const PublishImage& a) {
-                return Sentence{MAQUETA_TEXT("Interventions", "say that the image {image} exists"),
-                                {{"image", a.image}}};
+                return Sentence{
+                    a.onlyOnNodes
+                        ? MAQUETA_TEXT("Interventions", "load the image {image} onto the nodes")
+                        : MAQUETA_TEXT("Interventions", "say that the image {image} exists"),
+                    {{"image", a.image}}};
             },
             [&](const SaveSnapshot& a) {
                 return onMachine(

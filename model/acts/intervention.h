@@ -134,7 +134,18 @@ struct Misbehave {
     std::string container; // empty = the first
     // Silent: it runs and does not answer, until it does Well again or is started anew. Slow: it
     // answers too late for most probes.
-    enum class How : std::uint8_t { Silent, Crash, OutOfMemory, Well, Slow } how = How::Silent;
+    // The last three are flaws of its image. They hold for each container of that image, until
+    // Well.
+    enum class How : std::uint8_t {
+        Silent,
+        Crash,
+        OutOfMemory,
+        Well,
+        Slow,
+        NoImage,
+        FailsProbes,
+        KeepsCrashing
+    } how = How::Silent;
     friend bool operator==(const Misbehave&, const Misbehave&) = default;
 };
 // People outside ask the cluster for something, again and again. The same name again changes them.

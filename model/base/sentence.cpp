@@ -72,6 +72,18 @@ std::string Sentence::text(const std::function<std::string(const char*)>& localO
     });
 }
 
+std::string fill(const char* pattern, SentenceFields fields) {
+    return Sentence{pattern, std::move(fields)}.text();
+}
+
+std::string remark(const char* pattern, SentenceFields fields) {
+    return std::string(remarkMark) + fill(pattern, std::move(fields)) + '\n';
+}
+
+std::string warningRemark(std::string what) {
+    return remark(MAQUETA_TEXT("Remarks", "Warning: {what}"), {{"what", std::move(what)}});
+}
+
 Sentence verbatim(std::string text) {
     return {"{text}", {{"text", std::move(text)}}};
 }

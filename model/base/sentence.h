@@ -41,6 +41,15 @@ struct Sentence {
     std::string text(const std::function<std::string(const char*)>& localOf) const;
 };
 
+// The English text of a pattern.
+std::string fill(const char* pattern, SentenceFields fields);
+
+// A line that the model adds to what simulated programs print. It is English, as is all of a run,
+// and the terminal translates it for display (views/terminal/remarks.h).
+inline constexpr std::string_view remarkMark = "[model] ";
+std::string remark(const char* pattern, SentenceFields fields = {});
+std::string warningRemark(std::string what);
+
 // Of a text that has one language only: a name, a path, what another program said.
 Sentence verbatim(std::string text);
 

@@ -10,9 +10,9 @@ namespace maqueta::base {
 
 // The contexts of MAQUETA_TEXT in which a Sentence's pattern is looked up, in this order.
 inline constexpr std::array sentenceContexts{
-    "Story",       "Refusals", "Warnings", "Reasons",   "Trouble",      "Treatment",    "Drains",
-    "Application", "Board",    "Findings", "Recording", "Expectations", "Import",       "WhatIf",
-    "Choice",      "Traffic",  "Grid",     "Store",     "Worker",       "Interventions"};
+    "Story",       "Refusals", "Warnings", "Reasons",   "Trouble",      "Treatment",     "Drains",
+    "Application", "Board",    "Findings", "Recording", "Expectations", "Import",        "WhatIf",
+    "Choice",      "Traffic",  "Grid",     "Store",     "Worker",       "Interventions", "Remarks"};
 
 // Returns a pattern in one language. The model has no translations, so its callers pass one.
 using Translate = std::string (*)(const char* pattern);

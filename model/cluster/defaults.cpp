@@ -133,6 +133,12 @@ constexpr std::array settingTable{
         dnsOnWorkersSetting, apiServer.dnsOnWorkers, "", 0, 1,
         "Maqueta's own: 1 = each pod of CoreDNS needs a worker of its own; 0 = as "
         "kubeadm installs it. A new cluster with several control planes and workers has 1"),
+    MAQUETA_NUMBER(courseSetting, machines.asInCourses, "", 0, 1,
+                   "Maqueta's own: 1 = the terminal starts on the control plane, and no shell "
+                   "names etcd's certificates. A new course cluster has 1"),
+    MAQUETA_NUMBER(officialNamesSetting, kubelet.images.checksOfficialNames, "", 0, 1,
+                   "Docker Hub: 1 = a name without a slash must be an official image, or stand in "
+                   "an opened manifest; 0 = any name exists. A new cluster has 1"),
     MAQUETA_SECONDS("apiServer.eventTtl", apiServer.eventTtl,
                     "pkg/controlplane/apiserver/options/options.go"),
     MAQUETA_NUMBER("apiServer.maxInFlight", apiServer.maxInFlight, "", 1, 1'000'000,

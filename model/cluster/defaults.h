@@ -22,6 +22,8 @@ struct Setting {
 };
 
 inline constexpr const char* dnsOnWorkersSetting = "cluster.dnsOnWorkers";
+inline constexpr const char* officialNamesSetting = "registry.checksOfficialNames";
+inline constexpr const char* courseSetting = "cluster.asInCourses";
 
 std::span<const Setting> settings();
 // The configuration with these values; the reason when one is unknown or out of range.

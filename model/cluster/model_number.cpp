@@ -4,7 +4,7 @@ namespace maqueta::cluster {
 
 // Compiled alone (CMakeLists.txt), so that a test can be built with another number.
 int modelNumber() {
-    return 26;
+    return 27;
 }
 
 } // namespace maqueta::cluster

@@ -126,7 +126,7 @@ public:
         return onProcess(act.machine, act.process, [&](network::ProcessId id) -> Status {
             if (!w_.machine(w_.process(id).machine).on)
                 return about(act.machine, MAQUETA_TEXT("Refusals", "{machine} has no power"));
-            if (w_.process(id).running)
+            if (w_.process(id).running && !w_.hasWrongPort(id))
                 return about(act.machine,
                              MAQUETA_TEXT("Refusals", "the {what} of {machine} runs already"),
                              text(act.process));
@@ -221,6 +221,10 @@ public:
             requestsOf(request, number_, w_.storeRoot().table, w_.configuration().version());
         if (!requests) return requests.error();
         return step_.supervisor().ask(*std::move(requests));
+    }
+    Status operator()(const ApplyObjects& act) {
+        step_.sandboxes().buildImagesOf(act.objects);
+        return ask(act);
     }
     Status operator()(const auto& request) { return ask(request); }
 

@@ -63,8 +63,10 @@ inline auto choicesOf(api::FieldValidation) {
 }
 inline auto choicesOf(cluster::Misbehave::How) {
     using How = cluster::Misbehave::How;
-    return Choices<How>{{How::Silent, How::Slow, How::Crash, How::OutOfMemory, How::Well},
-                        {"silent", "slow", "crash", "out-of-memory", "well"}};
+    return Choices<How>{{How::Silent, How::Slow, How::Crash, How::OutOfMemory, How::NoImage,
+                         How::FailsProbes, How::KeepsCrashing, How::Well},
+                        {"silent", "slow", "crash", "out-of-memory", "no-image", "fails-probes",
+                         "keeps-crashing", "well"}};
 }
 inline auto choicesOf(cluster::SetVisitors::Curve) {
     using Curve = cluster::SetVisitors::Curve;

@@ -214,8 +214,11 @@ Document newCluster(cluster::Topology topology) {
                            topology.count(cluster::Role::Worker) > 1;
 
     Document document;
+    document.settings.values = {
+        {cluster::dnsOnWorkersSetting, hasSpares ? 1 : 0},
+        {cluster::officialNamesSetting, 1},
+        {cluster::courseSetting, topology == cluster::courseTopology() ? 1 : 0}};
     document.topology = std::move(topology);
-    document.settings.values[cluster::dnsOnWorkersSetting] = hasSpares ? 1 : 0;
     return document;
 }
 

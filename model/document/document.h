@@ -36,7 +36,7 @@ namespace maqueta::document {
 struct Origin;
 
 // A reader refuses files of a newer format. migrations.h upgrades those of an older one.
-inline constexpr int formatVersion = 4;
+inline constexpr int formatVersion = 5;
 
 inline constexpr std::size_t largestDocument = std::size_t{1} << 30; // bytes
 

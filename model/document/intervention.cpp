@@ -163,17 +163,16 @@ constexpr auto tableOfActs = std::tuple(
             io.number({"memoryBytes", "the memory use of each pod", false, "bytes"}, a.memoryBytes,
                       0, 0, INT64_MAX);
         }),
-    row<Misbehave>(
-        "misbehave", "makes the program in a container fail, or work again",
-        R"({"act": "misbehave", "workload": "web", "how": "silent"})",
-        [](auto& io, auto& a) {
-            io.text({"namespace", ofObject}, a.ns, "default");
-            targetFields(io, a);
-            io.choice(
-                {"how",
-                 "silent runs but never answers, slow answers after 5 s, and well works again"},
-                a.how);
-        }),
+    row<Misbehave>("misbehave", "makes the program in a container fail, or work again",
+                   R"({"act": "misbehave", "workload": "web", "how": "silent"})",
+                   [](auto& io, auto& a) {
+                       io.text({"namespace", ofObject}, a.ns, "default");
+                       targetFields(io, a);
+                       io.choice({"how", "silent runs but never answers, and slow answers after 5 "
+                                         "s. no-image, fails-probes and keeps-crashing hold for "
+                                         "every container of its image. well ends all of these"},
+                                 a.how);
+                   }),
     row<SetVisitors>(
         "visitors", "sends a stream of requests from outside the cluster",
         R"({"act": "visitors", "name": "v1", "to": "service/default/web", "perSecond": 40})",
@@ -268,11 +267,13 @@ constexpr auto tableOfActs = std::tuple(
                     a.session);
             io.flag({"further", "add no new mark to the timeline", true}, a.further, false);
         }),
-    row<PublishImage>("publish-image", "makes an image available in the registry",
-                      R"({"act": "publish-image", "image": "nginx:1.91"})",
-                      [](auto& io, auto& a) {
-                          io.need({"image", "the image, spelled as in the pod"}, a.image);
-                      }),
+    row<PublishImage>(
+        "publish-image", "puts an image on the nodes and into the registry",
+        R"({"act": "publish-image", "image": "nginx:1.91"})",
+        [](auto& io, auto& a) {
+            io.need({"image", "the image, spelled as in the pod"}, a.image);
+            io.flag({"onlyOnNodes", "leave the registry as it is", true}, a.onlyOnNodes, false);
+        }),
     row<SaveSnapshot>("save-snapshot", "saves an etcd snapshot to the list of snapshots",
                       R"({"act": "save-snapshot"})",
                       [](auto& io, auto& a) {

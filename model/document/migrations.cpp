@@ -19,6 +19,8 @@
 #include "history/save_point.h"
 #include "machines/etcd/snapshot_bytes.h"
 #include "node/images.h"
+#include "node/inside/volume_names.h"
+#include "node/machine_files.h"
 
 #include <algorithm>
 #include <set>
@@ -59,16 +61,25 @@ void dropCookies(Json& connect) {
 }
 
 // `cluster` is a simulation, or the stage of a lesson.
+void turnOff(const char* setting, Json& cluster) {
+    if (Json& settings = cluster["settings"]; settings.is_null() || settings.is_object())
+        settings.emplace(setting, 0);
+}
+
 void keepOldDefaults(Json& cluster) {
     cluster.emplace("kubernetesVersion", "1.32");
-    if (Json& settings = cluster["settings"]; settings.is_null() || settings.is_object())
-        settings.emplace(cluster::dnsOnWorkersSetting, 0);
+    turnOff(cluster::dnsOnWorkersSetting, cluster);
+}
+
+void keepEveryImage(Json& cluster) {
+    turnOff(cluster::officialNamesSetting, cluster);
+    turnOff(cluster::courseSetting, cluster);
 }
 
 void upgradeSubmission(Json& submission) {
-    if (!submission.is_object() || numberIn(submission, "format", 1) != 1) return;
+    if (!submission.is_object()) return;
 
-    submission["format"] = 2;
+    if (numberIn(submission, "format", 1) == 1) submission["format"] = 2;
     if (submission.contains("lesson")) upgradeLesson(submission["lesson"]);
 }
 
@@ -220,6 +231,36 @@ void assumeWhatLostFiles(cluster::SavedMachine& machine, cluster::SavedState& st
     }
 }
 
+// Machines had no disk of their own size, no unit for the kubelet, and empty kubeconfigs.
+void addKubeletFiles(cluster::SavedState& state) {
+    std::string server;
+    for (const cluster::Role role : {cluster::Role::LoadBalancer, cluster::Role::ControlPlane})
+        for (const cluster::SavedMachine& machine : state.machines)
+            if (server.empty() && machine.exists && machine.spec.role == role)
+                server = machine.ip.text();
+
+    for (const cluster::SavedMachine& machine : state.machines) {
+        const base::Text volume = node::machineVolumeName(machine.spec.name);
+        const shell::Tree* old = state.volumes.find(volume);
+        if (!old || !node::hasMachineFiles(*old) || old->diskBytes() > 0) continue;
+
+        shell::Tree& files = state.volumes.write(volume);
+        files.setDiskBytes(machine.spec.diskBytes);
+        const shell::Tree before = files;
+        node::resetKubeletFiles(files, {machine.spec.name, server});
+        for (const auto& [path, file] : before.files()) {
+            if (path == node::kubeletKubeconfigPath) continue;
+
+            files.put(path, file);
+            for (const std::string name : {"scheduler", "controller-manager"})
+                if (path == "/etc/kubernetes/" + name + ".conf")
+                    node::putFile(
+                        files, path,
+                        node::componentKubeconfig(machine.ip.text(), "system:kube-" + name));
+        }
+    }
+}
+
 } // namespace
 
 bool isHandWritten(const Json& simulation) {
@@ -228,15 +269,20 @@ bool isHandWritten(const Json& simulation) {
 
 void upgradeSimulation(Json& simulation) {
     const double format = numberIn(simulation, "version", 0);
-    if (format < 1 || format > 3) return;
+    if (format < 1 || format > 4) return;
+
+    if (!isHandWritten(simulation)) {
+        simulation["version"] = 5;
+        keepEveryImage(simulation);
+        if (simulation.contains("handIn")) upgradeSubmission(simulation["handIn"]);
+    }
+    if (format == 4) return;
 
     const bool namesCommands = !api::codec::at(simulation, "settings", commandsSetting).is_null();
     const bool commandsWereOff = takeCommandsOff(simulation);
     if (isHandWritten(simulation)) return;
 
-    simulation["version"] = 4;
     keepOldDefaults(simulation);
-    if (simulation.contains("handIn")) upgradeSubmission(simulation["handIn"]);
     forEachActCalled("connect", simulation, dropCookies);
     if (simulation.contains("journal")) makeAppliesStrict(simulation["journal"], false);
 
@@ -245,9 +291,13 @@ void upgradeSimulation(Json& simulation) {
 }
 
 void upgradeLesson(Json& lesson) {
-    if (numberIn(lesson, "format", 1) != 1 || !api::codec::at(lesson, "stage").is_object()) return;
+    const double format = numberIn(lesson, "format", 1);
+    if (format < 1 || format > 2 || !api::codec::at(lesson, "stage").is_object()) return;
 
-    lesson["format"] = 2;
+    lesson["format"] = 3;
+    keepEveryImage(lesson["stage"]);
+    if (format == 2) return;
+
     keepOldDefaults(lesson["stage"]);
     forEachActCalled("connect", lesson, dropCookies);
     makeAppliesStrict(lesson, true);
@@ -287,6 +337,8 @@ void upgradeSnapshot(std::string& bytes) {
 }
 
 void upgradeSavePoint(history::SavePoint& savePoint) {
+    addKubeletFiles(savePoint.state);
+
     // The first save points did not name etcd's leader, but their beats may tell of an election.
     if (!savePoint.state.etcdLeader.valid())
         for (const cluster::Beat& beat : savePoint.told)

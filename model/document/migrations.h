@@ -10,9 +10,11 @@
 //            4  A missing `kubernetesVersion` is the newest, and no longer 1.32. Requests have no
 //               cookies. Every `apply` is strict. `assumedImages` takes the place of the setting
 //               `kubelet.readsCommands`.
+//            5  A new cluster checks official names, and a new course cluster is as in courses.
 // Lesson     2  Its stage starts a new cluster (newCluster()). In 1 it had Kubernetes 1.32, and
 //               CoreDNS stayed on a control plane. Its actions and settings change as above.
-// Submission 2  Holds a lesson of format 2.
+//            3  Its stage has the defaults of simulation 5.
+// Submission 2  Holds a lesson of format 2 or later.
 // Snapshot   2  Adds `assumedImages`.
 #pragma once
 

@@ -188,6 +188,20 @@ void storesFields(SavedIo io, SavedState& state) {
     all.erase(all.begin());
 }
 
+void savedImagesFields(SavedIo io, SavedState& state) {
+    constexpr std::array<std::string_view, 4> flawNames{"none", "missing", "probes", "crashes"};
+    if (io.has("publishedImages")) io["publishedImages"].plain(state.publishedImages);
+    if (io.has("imagesOnNodes", !state.imagesOnNodes.empty()))
+        io["imagesOnNodes"].plain(state.imagesOnNodes);
+    if (io.has("ownRepositories", !state.ownRepositories.empty()))
+        io["ownRepositories"].plain(state.ownRepositories);
+    if (io.has("flawedImages", !state.flawedImages.empty()))
+        io["flawedImages"].list(state.flawedImages, [&](SavedIo row, auto& image) {
+            row.field(0, image.first);
+            row[1].named(image.second, flawNames);
+        });
+}
+
 void savePointFields(SavedIo io, history::SavePoint& savePoint) {
     SavedState& state = savePoint.state;
     io.field("acts", savePoint.acts, 0, INT32_MAX);
@@ -213,7 +227,7 @@ void savePointFields(SavedIo io, history::SavePoint& savePoint) {
     io["machines"].list(state.machines, savedMachineFields);
     checkMachines(io, state);
     if (io.has("volumes")) volumesFields(io["volumes"], state.volumes);
-    if (io.has("publishedImages")) io["publishedImages"].plain(state.publishedImages);
+    savedImagesFields(io, state);
     if (io.has("imported", state.imported != nullptr))
         importedFields(io["imported"], detached(state.imported));
     if (io.has("rules", !state.rules.empty())) io["rules"].list(state.rules, savedRulesFields);

@@ -105,7 +105,8 @@ struct MachineFileMatches final : Condition {
     bool holds(const Observation& seen) const override {
         const network::MachineId id =
             seen.world ? seen.world->findMachine(machine) : network::MachineId();
-        const std::string content = id.valid() ? readMachineFile(*seen.world, id, path) : "";
+        const std::string content =
+            id.valid() ? readMachineFile(*seen.world, id, path).value_or("") : "";
         return !content.empty() && pattern.isIn(content);
     }
     bool changesSilently() const override { return true; }
@@ -141,7 +142,8 @@ struct SnapshotFile final : Condition {
     bool changesSilently() const override { return true; }
     Reading read(const Observation& seen) const override {
         const network::MachineId id = seen.world->findMachine(machine);
-        const std::string content = id.valid() ? readMachineFile(*seen.world, id, path) : "";
+        const std::string content =
+            id.valid() ? readMachineFile(*seen.world, id, path).value_or("") : "";
         const auto snapshot = unpackSnapshot(content, path);
         const auto saved = snapshot ? object.find(snapshot->content.root.table) : api::Versioned();
         // An emptied cluster makes some objects anew, under their old names.

@@ -1,5 +1,6 @@
 #include "images/catalogue.h"
 
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "base/terminal/shell_words.h"
 #include "images/reference.h"
@@ -19,7 +20,8 @@ void addMachineImageFiles(shell::ImageFiles& files) {
     // `ls` shows the name.
     for (const std::string folder : {"/var/log/pods", "/var/log/containers"})
         addFile(files, folder + "/[model] Use crictl logs",
-                "[model] Logs are no files here. Use crictl logs or kubectl logs.\n");
+                base::remark(MAQUETA_TEXT(
+                    "Remarks", "Logs are no files here. Use crictl logs or kubectl logs.")));
 }
 
 // Each root is a static of its own, so that only those are built that a pod uses.
@@ -120,6 +122,7 @@ ImageConfig machineImage() {
          .unlisted = Unlisted::Possible,
          .programs = "curl wget ping ip hexdump less sudo=machine-sudo systemctl "
                      "service ps=machine-ps su=machine-su ssh vi vim=vi nano=vi kubectl k=kubectl "
+                     "kubelet containerd helm "
                      "minikube crictl journalctl /usr/local/bin/ etcdctl etcdutl",
          .addFiles = addMachineImageFiles},
         Variant::Slim);
@@ -159,15 +162,26 @@ std::string whyNotPublished(std::string_view reference) {
     const Reference parts = splitReference(reference);
     if (isInMirror(parts)) return {};
     const std::string name = repositoryName(parts);
-    const std::string opening = "The model's catalogue of images knows no ";
+
     if (const Repository* row = rowNamed(name)) {
         // A registry looks at the digest alone.
         if (!parts.digest.empty() || mayExist(parts.tag, row->versions)) return {};
-        return opening + "tag \"" + std::string(parts.tag) + "\" of " + name + '.';
+        return base::fill(
+            MAQUETA_TEXT("Remarks",
+                         "The model's catalogue of images knows no tag \"{tag}\" of {name}."),
+            {{"tag", std::string(parts.tag)}, {"name", name}});
     }
     const std::string_view meant = officialNameMeantBy(name);
     if (meant.empty()) return {};
-    return opening + "repository \"" + name + "\", but it knows \"" + std::string(meant) + "\".";
+    return base::fill(MAQUETA_TEXT("Remarks", "The model's catalogue of images knows no repository "
+                                              "\"{name}\", but it knows \"{meant}\"."),
+                      {{"name", name}, {"meant", std::string(meant)}});
+}
+
+std::string unofficialNameIn(std::string_view reference) {
+    const Reference parts = splitReference(reference);
+    std::string name = repositoryName(parts);
+    return isInMirror(parts) || base::contains(name, '/') || isOfficial(name) ? "" : name;
 }
 
 std::string referenceMeantBy(std::string_view reference) {

@@ -42,6 +42,10 @@ std::vector<std::string_view> passwordsOf(std::string_view reference);
 // It is empty for an image that exists or may exist.
 std::string whyNotPublished(std::string_view reference);
 
+// Returns the repository of a reference that would lie in Docker's official library, if the library
+// lacks it: "web" for "web:1.0". It is empty for any other reference.
+std::string unofficialNameIn(std::string_view reference);
+
 // Returns a reference that exists, and that is probably meant by one that does not. It may be
 // empty.
 std::string referenceMeantBy(std::string_view reference);

@@ -4,6 +4,8 @@
 
 #include <string_view>
 
+#include "base/sentence.h"
+
 namespace maqueta::images {
 
 inline constexpr std::string_view pkiFolder = "/etc/kubernetes/pki/";
@@ -13,6 +15,6 @@ inline constexpr std::string_view certificateNames =
     "etcd/ca etcd/healthcheck-client etcd/peer etcd/server";
 // The file's name within the folder follows.
 inline constexpr std::string_view certificateStandIn =
-    "[model] Certificates are not simulated. This file stands for ";
+    "[model] " MAQUETA_TEXT("Remarks", "Certificates are not simulated. This file stands for ");
 
 } // namespace maqueta::images

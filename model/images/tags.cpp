@@ -13,6 +13,27 @@ constexpr std::string_view usualTagWords =
     "wheezy jessie stretch buster bullseye bookworm trixie forky duke "
     "trusty xenial bionic focal jammy noble resolute";
 constexpr std::string_view digitsAndDots = "0123456789.";
+// The files of library/ in docker-library/official-images until August 2026. A removed one can
+// still be pulled.
+constexpr std::string_view officialNames =
+    "adminer adoptopenjdk aerospike almalinux alpine alt amazoncorretto amazonlinux api-firewall "
+    "arangodb archlinux azul-zulu backdrop bash bonita buildpack-deps busybox caddy cassandra "
+    "celery centos chronograf cirros clearlinux clefos clickhouse clojure composer consul "
+    "convertigo couchbase couchdb crate crux dart debian django docker docker-dev drupal "
+    "eclipse-mosquitto eclipse-temurin eggdrop elasticsearch elixir emqx erlang espocrm euleros "
+    "express-gateway fedora flink fluentd friendica fsharp gazebo gcc geonetwork ghost glassfish "
+    "golang gradle groovy haproxy haskell haxe hello-seattle hello-world hipache hitch hola-mundo "
+    "httpd hylang ibm-semeru-runtimes ibmjava influxdb iojs irssi java jenkins jetty jobber "
+    "joomla jruby julia kaazing-gateway kapacitor kibana known kong krakend lightstreamer "
+    "liquibase logstash mageia mariadb matomo maven mediawiki memcached mongo mongo-express "
+    "monica mono mysql nats nats-streaming neo4j neurodebian nextcloud nginx nim node notary "
+    "nuxeo odoo open-liberty openjdk opensuse oraclelinux orientdb owncloud percona perl photon "
+    "php php-zendserver phpmyadmin piwik plone postfixadmin postgres pypy python r-base rabbitmq "
+    "rails rakudo-star rapidoid redis redmine registry rethinkdb rocket.chat rockylinux ros ruby "
+    "rust sapmachine satosa sentry silverpeas sl solr sonarqube sourcemage spark spiped storm "
+    "swarm swift swipl teamspeak telegraf thrift tomcat tomee traefik ubuntu ubuntu-debootstrap "
+    "ubuntu-upstart unit varnish vault websphere-liberty wordpress xwiki yourls zend-php znc "
+    "zookeeper";
 // A number from here on is a date, as in "bookworm-20250101".
 constexpr std::int64_t firstDate = 201001;
 
@@ -78,6 +99,10 @@ Variant variantIn(std::string_view tag) {
 bool isOtherProduct(std::string_view tag) {
     return std::ranges::any_of(tagWords(tag),
                                [](std::string_view word) { return isListed(word, otherProducts); });
+}
+
+bool isOfficial(std::string_view name) {
+    return isListed(name, officialNames);
 }
 
 std::string_view officialNameMeantBy(std::string_view name) {

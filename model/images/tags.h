@@ -15,6 +15,8 @@ std::string versionIn(std::string_view tag, const Versions& versions);
 Variant variantIn(std::string_view tag);
 // Tells whether the tag stands for another program than the repository's usual one, as "fpm" does.
 bool isOtherProduct(std::string_view tag);
+// Whether Docker's official library has a repository of this name, or once had one.
+bool isOfficial(std::string_view name);
 // Returns the official image of which this Docker Hub name is a typo, such as "ngnix". "web", "api"
 // and "nginx2" are no typos, because courses use such names for students' own images.
 std::string_view officialNameMeantBy(std::string_view name);

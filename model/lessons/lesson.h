@@ -17,7 +17,7 @@
 namespace maqueta::lessons {
 
 // A reader refuses files of a newer format.
-inline constexpr int formatVersion = 2;
+inline constexpr int formatVersion = 3;
 inline constexpr std::string_view fileEnding = ".maqueta-lesson";
 
 inline constexpr std::size_t largestFile = std::size_t{16} << 20;

@@ -83,7 +83,9 @@ void clusterFields(FieldIo& io, document::Document& setup) {
         io.number("controlPlanes", controlPlanes, 1, 7);
         setup.topology = cluster::makeTopology(controlPlanes, workers);
     } else {
-        setup.settings.values.emplace(cluster::dnsOnWorkersSetting, 0);
+        for (const char* name :
+             {cluster::dnsOnWorkersSetting, cluster::officialNamesSetting, cluster::courseSetting})
+            setup.settings.values.emplace(name, 0);
     }
 
     Json json = document::toJson(setup);

@@ -162,6 +162,8 @@ Status Faults::healEverything() {
         supervisor().powerOn(id);
         healed = true;
     }
+    for (const network::MachineId id : w_.existingMachines())
+        healed = staticPods().repairMachine(id) || healed;
     for (std::uint32_t i = 0; i < w_.processCount(); ++i) {
         const Process& p = w_.process({i});
         if (!etcdOperator().restoreLets(p.kind)) continue; // a restore starts what it has stopped

@@ -1,6 +1,10 @@
 #include "machines/machines.h"
 #include "base/hash.h"
+#include "base/strings.h"
+#include "images/certificates.h"
 #include "machines/parts.h"
+#include "machines/static_pods/manifests.h"
+#include "node/machine_files.h"
 
 namespace maqueta::cluster {
 
@@ -62,6 +66,68 @@ network::ProcessId Machines::apiEndpointOf(network::MachineId client) const {
     if (const network::ProcessId balancer = balancerProcess(); balancer.valid()) return balancer;
     const network::ProcessId own = findProcess(client, ProcessKind::ApiServer);
     return own.valid() ? own : anyApiServer();
+}
+
+const StartError* Machines::startErrorOf(network::ProcessId id) const {
+    const auto* error = staticPods_.startErrors.find(id.value);
+    return error && !process(id).running ? &error->read() : nullptr;
+}
+
+Ports Machines::portsOf(network::ProcessId id) const {
+    const auto* ports = staticPods_.otherPorts.find(id.value);
+    return ports ? **ports : usualPortsOf(process(id).kind);
+}
+
+bool Machines::callsOtherPort(network::ProcessId client, network::ProcessId server) const {
+    const std::uint16_t port = portsOf(server).listens;
+    if (port == portsOf(client).dials) return false;
+    if (process(client).kind != ProcessKind::Client) return true;
+
+    // The user's own requests follow a kubeconfig that has been changed to fit.
+    return std::ranges::none_of(existingMachines(), [&](network::MachineId id) {
+        const auto config = readMachineFile(*this, id, node::ownKubeconfigPath);
+        return config && base::contains(*config, ':' + std::to_string(port));
+    });
+}
+
+bool Machines::hasWrongPort(network::ProcessId id) const {
+    if (!staticPods_.otherPorts.contains(id.value) || !process(id).running) return false;
+
+    const auto serverOf = [&](const Process& client) {
+        if (client.kind == ProcessKind::ApiServer)
+            return findProcess(client.machine, ProcessKind::Etcd);
+        if (client.kind == ProcessKind::LoadBalancer && process(id).kind == ProcessKind::ApiServer)
+            return id;
+        return takesLease(client.kind) ? findProcess(client.machine, ProcessKind::ApiServer)
+                                       : apiEndpointOf(client.machine);
+    };
+    const Ports own = portsOf(id), usual = usualPortsOf(process(id).kind);
+    for (std::uint32_t i = 0; i < processCount(); ++i) {
+        const network::ProcessId client{i}, server = serverOf(process(client));
+        const bool isItsDoing = (client == id && own.dials != usual.dials) ||
+                                (server == id && own.listens != usual.listens);
+        if (isItsDoing && server.valid() && process(client).kind != ProcessKind::Etcd &&
+            isRefusedBy(client, server))
+            return true;
+    }
+    return false;
+}
+
+const KubeletService* Machines::kubeletServiceOf(network::MachineId machine) const {
+    const auto* service = staticPods_.kubelets.find(machine.value);
+    return service ? &service->read() : nullptr;
+}
+
+const shell::Environment& Machines::machineVariables() const {
+    static const shell::Environment none, certificates = [] {
+        const std::string folder = std::string(images::pkiFolder) + "etcd/";
+        shell::Environment variables;
+        variables.set("ETCDCTL_CACERT", folder + "ca.crt");
+        variables.set("ETCDCTL_CERT", folder + "server.crt");
+        variables.set("ETCDCTL_KEY", folder + "server.key");
+        return variables;
+    }();
+    return configuration_.machines.asInCourses ? none : certificates;
 }
 
 network::MachineId Machines::findMachine(std::string_view name) const {

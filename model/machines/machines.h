@@ -102,6 +102,18 @@ public:
     network::ProcessId anyApiServer() const { return firstExisting(ProcessKind::ApiServer); }
     // What a client on that machine dials: the load balancer, else its own API server or the first.
     network::ProcessId apiEndpointOf(network::MachineId client) const;
+    // Null unless the files of its machine have ended its last start.
+    const StartError* startErrorOf(network::ProcessId id) const;
+    Ports portsOf(network::ProcessId id) const;
+    // Whether the client calls another port than the one on which the server listens.
+    bool isRefusedBy(network::ProcessId client, network::ProcessId server) const {
+        return !staticPods_.otherPorts.empty() && callsOtherPort(client, server);
+    }
+    // Whether it runs with a changed port, and a connection is refused for that.
+    bool hasWrongPort(network::ProcessId id) const;
+    const KubeletService* kubeletServiceOf(network::MachineId machine) const;
+    // What a shell on a machine, or in etcd's pod, gets beside its usual variables.
+    const shell::Environment& machineVariables() const;
     network::ProcessId memberProcess(std::uint64_t raftId) const;
     std::uint64_t etcdClusterId() const { return etcd_.clusterIds->back(); }
     // 0 for a member without data.
@@ -174,6 +186,7 @@ private:
 
     store::Snapshot newestStore() const;
     network::ProcessId firstExisting(ProcessKind kind) const;
+    bool callsOtherPort(network::ProcessId client, network::ProcessId server) const;
 
     std::uint64_t seed_ = 0;
     Role etcdRole_ = Role::ControlPlane;

@@ -33,6 +33,8 @@ struct MachineOptions {
     sim::Duration idleUntilPing = sim::seconds(30);
     sim::Duration pingTimeout = sim::seconds(15);
     sim::Duration storePingTimeout = sim::seconds(10);
+    // The terminal starts on the control plane, and etcdctl must be told of its certificates.
+    bool asInCourses = false;
 };
 
 struct Configuration {

@@ -21,10 +21,6 @@ void useImported(const std::shared_ptr<const node::Imported>& imported,
     controllers.clusterCidrGrows = false;
 }
 
-bool takesLease(ProcessKind kind) {
-    return kind == ProcessKind::Scheduler || kind == ProcessKind::ControllerManager;
-}
-
 // After a restore, nodes that have not heard of it run pods that etcd lacks.
 store::Table withForgottenPods(store::Table objects, const SavedState& state) {
     const base::Text pods = api::prefixOf(api::Kind::Pod), end = api::prefixEnd(pods);
@@ -57,6 +53,26 @@ store::Snapshot Machines::newestStore() const {
     return newest;
 }
 
+namespace {
+
+void saveImages(const node::ImageTable& images, SavedState& out) {
+    for (const base::Text& image : images.published()) out.publishedImages.push_back(image.str());
+    for (const base::Text& image : images.onNodes()) out.imagesOnNodes.push_back(image.str());
+    out.ownRepositories.assign(images.ownRepositories().begin(), images.ownRepositories().end());
+    for (const node::Image& image : images.named())
+        if (image.flaw != node::Flaw::None)
+            out.flawedImages.emplace_back(image.name.str(), image.flaw);
+}
+
+void loadImages(const SavedState& state, node::ImageTable& images) {
+    for (const auto& [image, flaw] : state.flawedImages) images.setFlaw(image, flaw);
+    for (const std::string& image : state.publishedImages) images.publish(image);
+    for (const std::string& image : state.imagesOnNodes) images.putOnNodes(image);
+    for (const std::string& name : state.ownRepositories) images.addRepositoryOf(name);
+}
+
+} // namespace
+
 SavedState Machines::saveMachines() const {
     SavedState out{.at = run_.now,
                    .nextSeq = nextSeq(),
@@ -81,8 +97,7 @@ SavedState Machines::saveMachines() const {
         if (out.volumes.contains(volume)) leaveOutPresentData(*folder, out.volumes.write(volume));
     }
 
-    for (const base::Text& image : sandboxes_.kubeletOptions->images.published())
-        out.publishedImages.push_back(image.str());
+    saveImages(kubeletOptions().images, out);
     for (std::size_t i = 0; i < etcd_.shelf.size(); ++i) out.shelf.push_back(etcd_.shelf[i]);
 
     for (std::uint32_t i = 0; i < supervisor_.machines.size(); ++i) {
@@ -122,8 +137,7 @@ void Machines::load(const SavedState& state, Step& step) {
     sandboxes_.volumes = state.volumes;
     if (state.imported)
         useImported(state.imported, sandboxes_.kubeletOptions.write(), configuration_.controllers);
-    for (const std::string& image : state.publishedImages)
-        sandboxes_.kubeletOptions.write().images.publish(image);
+    loadImages(state, sandboxes_.kubeletOptions.write().images);
 
     Topology all;
     for (const SavedMachine& saved : state.machines) all.machines.push_back(saved.spec);

@@ -63,6 +63,8 @@ struct SavedState {
     network::MachineId etcdLeader = {};                  // Invalid if none is known.
     std::vector<SavedRules> rules = {};                  // Only those that are out of date.
     std::optional<SavedArrivals> arrivals = {};
+    std::vector<std::string> imagesOnNodes = {}, ownRepositories = {}; // See node::ImageTable.
+    std::vector<std::pair<std::string, node::Flaw>> flawedImages = {};
 };
 
 } // namespace maqueta::cluster

@@ -40,6 +40,10 @@ namespace maqueta::cluster {
 class Person;
 struct SavedState;
 
+inline bool takesLease(ProcessKind kind) {
+    return kind == ProcessKind::Scheduler || kind == ProcessKind::ControllerManager;
+}
+
 struct Process {
     ProcessKind kind = ProcessKind::Kubelet;
     network::MachineId machine;
@@ -224,10 +228,48 @@ struct Manifests {
     std::vector<base::Sentence> warningsSince(const Manifests& before) const;
 };
 
+// Why a process of a machine does not start.
+struct StartError {
+    // Before Running there is no log yet, or it has no form.
+    enum class Stage : std::uint8_t { Image, Program, Flags, Running };
+
+    std::string line = {};     // as the real program prints it
+    base::Sentence cause = {}; // in plain words
+    Stage stage = Stage::Running;
+
+    bool empty() const { return line.empty(); }
+};
+
+inline constexpr std::uint16_t apiServerPort = 6443, etcdPort = 2379;
+
+// Where a process listens, and where it calls its server.
+struct Ports {
+    std::uint16_t listens = apiServerPort;
+    std::uint16_t dials = apiServerPort;
+    std::string server = {}; // as its kubeconfig has it
+};
+
+inline Ports usualPortsOf(ProcessKind kind) {
+    return {kind == ProcessKind::Etcd ? etcdPort : apiServerPort,
+            kind == ProcessKind::ApiServer ? etcdPort : apiServerPort};
+}
+
+// What systemd and the kubelet have read of a machine's files.
+struct KubeletService {
+    std::string unit;
+    std::string command;
+    std::string manifestsFolder;
+};
+
 struct StaticPodsState {
     // By machine: what its files say, and what its kubelet has read of that.
     sim::PersistentMap<std::uint32_t, sim::Cow<Manifests>> written, read;
     sim::PersistentMap<std::uint32_t, shell::Bytes> lastWorking; // by process
+    sim::PersistentMap<std::uint32_t, sim::Cow<KubeletService>>
+        kubelets; // by machine, once it has files
+    // By process. Both are empty while all is as kubeadm made it.
+    sim::PersistentMap<std::uint32_t, sim::Cow<StartError>> startErrors;
+    sim::PersistentMap<std::uint32_t, sim::Cow<Ports>> otherPorts;
 };
 
 struct ReporterState {

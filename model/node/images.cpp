@@ -1,6 +1,8 @@
 #include "node/images.h"
 
+#include "api/codec/parts.h"
 #include "api/kinds/pod.h"
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "images/catalogue.h"
 #include "images/reference.h"
@@ -96,13 +98,19 @@ std::int32_t exposedPort(std::string_view name) {
 bool ImageTable::exists(std::string_view name) const {
     if (isPublished(name)) return true;
     const Image& image = find(name);
-    if (!image.exists) return false;
+    if (!image.exists || image.flaw == Flaw::Missing) return false;
     return &image != &*other_ || !saysItIsMissing(name);
 }
 
 std::string ImageTable::doubtOf(std::string_view name) const {
     if (isPublished(name) || &find(name) != &*other_) return {};
-    return images::whyNotPublished(name);
+    if (std::string why = images::whyNotPublished(name); !why.empty()) return why;
+
+    const std::string unofficial = checksOfficialNames ? images::unofficialNameIn(name) : "";
+    if (unofficial.empty() || ownRepositories_->contains(unofficial)) return {};
+    return base::fill(
+        MAQUETA_TEXT("Remarks", "Docker's official library has no repository \"{name}\"."),
+        {{"name", unofficial}});
 }
 
 bool ImageTable::isPublished(std::string_view name) const {
@@ -110,7 +118,41 @@ bool ImageTable::isPublished(std::string_view name) const {
 }
 
 void ImageTable::publish(std::string_view name) {
+    if (find(name).flaw == Flaw::Missing) setFlaw(name, Flaw::None);
     if (!isPublished(name)) published_.write().emplace_back(fullImageName(name));
+    putOnNodes(name);
+}
+
+void ImageTable::putOnNodes(std::string_view name) {
+    if (!isOnNodes(name)) onNodes_.write().emplace_back(fullImageName(name));
+}
+
+bool ImageTable::isOnNodes(std::string_view name) const {
+    return !onNodes_->empty() && base::isAmong(Text(fullImageName(name)), *onNodes_);
+}
+
+void ImageTable::setFlaw(const Text& name, Flaw flaw) {
+    Image image = find(name);
+    image.name = name;
+    image.flaw = flaw;
+    set(std::move(image));
+
+    if (flaw != Flaw::Missing) return;
+    std::erase(published_.write(), Text(fullImageName(name)));
+    std::erase(onNodes_.write(), Text(fullImageName(name)));
+}
+
+void ImageTable::addRepositoryOf(std::string_view name) {
+    const std::string repository = images::unofficialNameIn(name);
+    if (!repository.empty() && !ownRepositories_->contains(repository))
+        ownRepositories_.write().insert(repository);
+}
+
+void ImageTable::addRepositoriesOf(const base::Json& manifest) {
+    if (!checksOfficialNames || !manifest.is_structured()) return;
+
+    addRepositoryOf(api::codec::textAt(manifest, "image"));
+    for (const base::Json& part : manifest) addRepositoriesOf(part);
 }
 
 void ImageTable::set(Image image) {

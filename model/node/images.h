@@ -2,12 +2,14 @@
 // the programs of the model, as data. One table, shared by all nodes of a world.
 #pragma once
 
+#include "base/json.h"
 #include "base/text.h"
 #include "sim/cow.h"
 #include "sim/time.h"
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <vector>
 
@@ -18,6 +20,9 @@ struct PodSpec;
 namespace maqueta::node {
 
 using base::Text;
+
+// What a person has declared wrong with an image, whose program the model cannot try.
+enum class Flaw : std::uint8_t { None, Missing, FailsProbes, Crashes };
 
 struct Image {
     Text name; // as containers name it: "nginx:1.27"
@@ -34,11 +39,12 @@ struct Image {
     // A dump or a saved file names it. Its containers are assumed to run, and to have all they
     // need.
     bool imported = false;
+    Flaw flaw = Flaw::None;
 };
 
 // Why a text cannot name an image (distribution/reference); empty when it can.
 std::string_view referenceError(std::string_view name);
-// The model's registry holds every image but those whose name says that it does not: a tag in which
+// No registry holds an image whose name says so: a tag in which
 // "missing", "nonexistent", "not-found", "no-such" or "does-not-exist" stands as a word of its own,
 // or a repository called so. "web:v3-missing" was never published, "nginx:1.27" was.
 bool saysItIsMissing(std::string_view name);
@@ -54,19 +60,34 @@ public:
     bool assumesAnyOf(const api::PodSpec& pod) const;
     // The named image, or other().
     const Image& find(std::string_view name) const;
-    // Whether the registry has it: a person or the table says so, or else its name does.
+    // Whether the registry has it: a person or the table says so, or else its name does. A pull
+    // also needs doubtOf() to be empty.
     bool exists(std::string_view name) const;
     // Returns why the catalogue doubts the image. It is empty where a person or the table knows it.
     std::string doubtOf(std::string_view name) const;
+    // A published image is on every node, too.
     void publish(std::string_view name);
+    void putOnNodes(std::string_view name);
+    bool isOnNodes(std::string_view name) const;
+    void setFlaw(const Text& name, Flaw flaw);
+    // The author of a manifest builds its images, so each tag of that repository can be pulled.
+    void addRepositoryOf(std::string_view name);
+    void addRepositoriesOf(const base::Json& manifest);
+
     const std::vector<Text>& published() const { return *published_; }
+    const std::vector<Text>& onNodes() const { return *onNodes_; }
+    const std::set<std::string>& ownRepositories() const { return *ownRepositories_; }
     const std::vector<Image>& named() const { return *images_; }
+
+    // Whether a name without a slash must be official, or that of an own repository.
+    bool checksOfficialNames = false;
 
 private:
     bool isPublished(std::string_view name) const;
 
-    sim::Cow<std::vector<Text>> published_; // It holds full names.
-    sim::Cow<std::vector<Image>> images_;   // by name
+    sim::Cow<std::vector<Text>> published_, onNodes_; // They hold full names.
+    sim::Cow<std::set<std::string>> ownRepositories_;
+    sim::Cow<std::vector<Image>> images_; // by name
     sim::Cow<Image> other_;
 };
 

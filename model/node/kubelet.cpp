@@ -160,7 +160,17 @@ void Kubelet::onRuntimeChanged(std::string_view podUid, Runtime& runtime, Outbox
         InsideWorker(*this, entry->state.write(), s).hearRuntime();
         advance(entry->number, s);
     }
-    checkMemory(s);
+    checkPressure(s);
+}
+
+void Kubelet::onMachineChanged(Runtime& runtime, Outbox& out) {
+    Work s{runtime, out, out.now()};
+    checkPressure(s);
+
+    planStatusLook(s);
+    std::vector<std::uint32_t> numbers;
+    for (const PodEntry& entry : *pods_) numbers.push_back(entry.number);
+    for (const std::uint32_t number : numbers) advance(number, s);
 }
 
 void Kubelet::onReply(std::uint64_t cookie, const api::Response& response, Work& s) {
@@ -246,7 +256,7 @@ void Kubelet::onPodsSynced(Work& s) {
     std::sort(order.begin(), order.end());
     for (const auto& [created, number] : order) advance(number, s);
     // Only its pods tell whether a use is the usual one.
-    if (config_->like || resumed_) checkMemory(s);
+    if (config_->like || resumed_ || s.runtime.lowDiskBytes()) checkPressure(s);
     if (!s.runtime.pods().empty())
         s.out.setTimer(tickFrom(s.now, options_->housekeepingPeriod), tokenOf(Token::Housekeeping));
 }

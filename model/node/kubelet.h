@@ -70,6 +70,8 @@ public:
     // Somebody changed the runtime by hand (crash, setUsage): the next relist will find it. Without
     // a running kubelet nobody notices until it starts.
     void onRuntimeChanged(std::string_view podUid, Runtime& runtime, Outbox& out);
+    // containerd has stopped or started, or the disk has filled or been freed.
+    void onMachineChanged(Runtime& runtime, Outbox& out);
     // A pod's sandbox has told this, and the runtime has taken it.
     void onSandbox(std::string_view podUid, const shell::Effect& effect, Runtime& runtime,
                    Outbox& out);
@@ -88,7 +90,7 @@ public:
     const NodeConfig& config() const { return *config_; }
     const KubeletOptions& options() const { return *options_; }
     bool registered() const { return registered_; }
-    bool memoryPressure() const { return memoryPressure_; }
+    bool memoryPressure() const { return memory_.holds; }
     sim::Time lastHeartbeat() const { return lease_.lastRenewal(); }
     sim::Time nextHeartbeat() const { return lease_.nextRenewal(); }
     std::size_t podCount() const { return pods_->size(); }
@@ -214,13 +216,14 @@ private:
     void renewMirror(const api::Pod& gone, Work& s);
     void onMirrorReply(std::uint32_t number, const api::Response& response, Work& s);
 
-    // kubelet_eviction.cpp: memory pressure
-    void checkMemory(Work& s);
+    // kubelet_eviction.cpp: pressure of memory and disk
+    void checkPressure(Work& s);
     void onEvictionTimer(Work& s);
     std::int64_t availableMemory(const Work& s) const;
     bool hasOnlyUsualUse(const Work& s) const;
-    std::uint32_t chooseVictim(const Work& s) const;
-    void evict(std::uint32_t number, std::int64_t available, Work& s);
+    std::uint32_t chooseVictim(bool forMemory, const Work& s) const;
+    std::string lackOfMemory(const PodState& p, std::int64_t available, const Work& s) const;
+    void evict(std::uint32_t number, const std::string& message, Work& s);
 
     sim::Duration jittered(sim::Duration d, int percent);
 
@@ -254,8 +257,16 @@ private:
     sim::PersistentMap<Text, api::ObjectRef> mirrors_; // by uid
     std::uint32_t mirrorsSending_ = 0; // a bit for each whose mirror is being written
 
-    bool memoryPressure_ = false;
-    sim::Time lowMemoryAt_; // when memory was last found low
+    // A condition outlasts the lack, so that it does not come and go.
+    struct Pressure {
+        bool holds = false;
+        sim::Time lowAt; // when the resource was last found low
+
+        // Returns whether the condition has changed.
+        bool update(bool isLow, sim::Time now, sim::Duration transition);
+    };
+    Pressure memory_, disk_;
+
     sim::Time evictionAt_ = sim::Time::never();
 };
 

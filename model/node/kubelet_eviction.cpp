@@ -1,5 +1,6 @@
-// Node-pressure eviction for memory (pkg/kubelet/eviction/eviction_manager.go, helpers.go): when
-// less than the hard threshold is available, one pod ends at each look until there is room again.
+// Node-pressure eviction for memory and disk (pkg/kubelet/eviction/eviction_manager.go,
+// helpers.go): when less than the hard threshold is available, one pod ends at each look until
+// there is room again.
 #include "node/kubelet.h"
 
 #include "api/names.h"
@@ -14,6 +15,16 @@ namespace maqueta::node {
 namespace {
 
 constexpr std::int32_t systemCriticalPriority = 2'000'000'000;
+
+std::string quantityText(std::int64_t bytes) {
+    return base::Quantity::fromBytes(bytes).text();
+}
+
+std::string lowOn(const std::string& resource, std::int64_t threshold, std::int64_t available) {
+    return "The node was low on resource: " + resource +
+           ". Threshold quantity: " + quantityText(threshold) +
+           ", available: " + quantityText(available / 1024 * 1024) + ". ";
+}
 
 std::int64_t memoryOf(const PodRecord& record, sim::Time now) {
     std::int64_t sum = 0;
@@ -48,42 +59,53 @@ bool Kubelet::hasOnlyUsualUse(const Work& s) const {
     return true;
 }
 
-// The use of memory has changed: plans the eviction manager's next look when there is something for
-// it to see.
-void Kubelet::checkMemory(Work& s) {
-    if (availableMemory(s) >= options_->memoryReserveBytes) return;
+// The use of memory or disk has changed: plans the eviction manager's next look when there is
+// something for it to see.
+void Kubelet::checkPressure(Work& s) {
+    if (availableMemory(s) >= options_->memoryReserveBytes && !s.runtime.lowDiskBytes()) return;
     const sim::Time at = tickFrom(s.now, options_->evictionMonitorPeriod);
     if (at >= evictionAt_) return;
     evictionAt_ = at;
     s.out.setTimer(at, tokenOf(Token::Eviction));
 }
 
+bool Kubelet::Pressure::update(bool isLow, sim::Time now, sim::Duration transition) {
+    if (isLow) lowAt = now;
+    const bool held = std::exchange(holds, isLow || (holds && now < lowAt + transition));
+    return holds != held;
+}
+
 void Kubelet::onEvictionTimer(Work& s) {
-    evictionAt_ = sim::Time::never();
-    const std::int64_t available = availableMemory(s);
-    const bool low = available < options_->memoryReserveBytes;
-    const bool before = memoryPressure_;
-    if (low) {
-        lowMemoryAt_ = s.now;
-        memoryPressure_ = true;
-    } else if (s.now >= lowMemoryAt_ + options_->pressureTransition) {
-        memoryPressure_ = false;
-    }
-    if (memoryPressure_ != before) {
-        s.out.record(MemoryPressureChanged{config_->name, memoryPressure_});
+    const std::int64_t memory = availableMemory(s);
+    const std::optional<std::int64_t> disk = s.runtime.lowDiskBytes();
+    const bool lacksMemory = memory < options_->memoryReserveBytes;
+    if (memory_.update(lacksMemory, s.now, options_->pressureTransition)) {
+        s.out.record(MemoryPressureChanged{config_->name, memory_.holds});
         planStatusLook(s);
     }
-    if (low)
-        if (const std::uint32_t victim = chooseVictim(s)) evict(victim, available, s);
-    if (!memoryPressure_) return;
-    evictionAt_ =
-        low ? s.now + options_->evictionMonitorPeriod : lowMemoryAt_ + options_->pressureTransition;
-    s.out.setTimer(evictionAt_, tokenOf(Token::Eviction));
+    if (disk_.update(disk.has_value(), s.now, options_->pressureTransition)) planStatusLook(s);
+
+    evictionAt_ = sim::Time::never();
+    const bool isLow = lacksMemory || disk;
+    if (const std::uint32_t victim = isLow ? chooseVictim(lacksMemory, s) : 0)
+        evict(victim,
+              lacksMemory ? lackOfMemory(*find(victim), memory, s)
+                          : lowOn("ephemeral-storage",
+                                  diskThreshold(config_->storageBytes, *options_), *disk),
+              s);
+
+    sim::Time next = isLow ? s.now + options_->evictionMonitorPeriod : sim::Time::never();
+    for (const Pressure& pressure : {memory_, disk_})
+        if (pressure.holds) next = std::min(next, pressure.lowAt + options_->pressureTransition);
+    if (next == sim::Time::never()) return;
+
+    evictionAt_ = next;
+    s.out.setTimer(next, tokenOf(Token::Eviction));
 }
 
 // The pod to evict: those that use more than they requested go first, then those of lower priority,
 // then those that exceed their requests by more; 0 = none.
-std::uint32_t Kubelet::chooseVictim(const Work& s) const {
+std::uint32_t Kubelet::chooseVictim(bool forMemory, const Work& s) const {
     using Rank = std::tuple<bool, std::int32_t, std::int64_t, std::uint32_t>; // least goes first
     Rank best;
     std::uint32_t victim = 0;
@@ -93,8 +115,10 @@ std::uint32_t Kubelet::chooseVictim(const Work& s) const {
         const PodRecord* record = s.runtime.find(entry.uid);
         if (!record || !record->anyRunning(s.now)) continue;
         const std::int32_t priority = p.object().spec->priority.value_or(0);
-        if (priority >= systemCriticalPriority) continue;
-        const std::int64_t over = memoryOf(*record, s.now) - p.asks.memoryBytes;
+        if (priority >= systemCriticalPriority || isFromFile(p.object())) continue;
+        // The model measures no pod's use of the disk, so only those without a request exceed it.
+        const std::int64_t over = forMemory ? memoryOf(*record, s.now) - p.asks.memoryBytes
+                                            : std::int64_t{p.asks.storageBytes == 0};
         const Rank rank{over <= 0, priority, -over, entry.number};
         if (victim != 0 && !(rank < best)) continue;
         best = rank;
@@ -103,13 +127,9 @@ std::uint32_t Kubelet::chooseVictim(const Work& s) const {
     return victim;
 }
 
-void Kubelet::evict(std::uint32_t number, std::int64_t available, Work& s) {
-    PodState& p = *find(number);
+std::string Kubelet::lackOfMemory(const PodState& p, std::int64_t available, const Work& s) const {
     const PodRecord* record = s.runtime.find(p.object().meta.uid);
-    const auto bytes = [](std::int64_t n) { return base::Quantity::fromBytes(n).text(); };
-    std::string message = "The node was low on resource: memory. Threshold quantity: " +
-                          bytes(options_->memoryReserveBytes) +
-                          ", available: " + bytes(available / 1024 * 1024) + ". ";
+    std::string message = lowOn("memory", options_->memoryReserveBytes, available);
     const api::PodSpec& spec = *p.object().spec;
     for (std::size_t i = 0; i < containerCount(spec); ++i) {
         const api::Container& c = containerAt(spec, i);
@@ -117,9 +137,15 @@ void Kubelet::evict(std::uint32_t number, std::int64_t available, Work& s) {
         if (!r || !r->current.running(s.now)) continue;
         const std::int64_t asked = c.requests.value(api::names::memory);
         if (r->memoryBytes <= asked) continue;
-        message += "Container " + c.name + " was using " + bytes(r->memoryBytes / 1024 * 1024) +
-                   ", request is " + bytes(asked) + ", has larger consumption of memory. ";
+        message += "Container " + c.name + " was using " +
+                   quantityText(r->memoryBytes / 1024 * 1024) + ", request is " +
+                   quantityText(asked) + ", has larger consumption of memory. ";
     }
+    return message;
+}
+
+void Kubelet::evict(std::uint32_t number, const std::string& message, Work& s) {
+    PodState& p = *find(number);
     podEvent(p, nullptr, "Warning", "Evicted", message, s);
     s.out.record(
         PodEvicted{{p.object().meta.ns, p.object().meta.name, p.object().meta.uid}, message});

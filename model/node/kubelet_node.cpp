@@ -18,7 +18,8 @@ base::Ref<api::Request> nodeRequest(api::Verb verb, const Text& name) {
 } // namespace
 
 NodeFacts Kubelet::facts(const Work& s) const {
-    return {s.runtime.networkReady(), memoryPressure_, s.runtime.boots(), s.now, options_->version};
+    return {s.runtime.networkReady(), memory_.holds, s.runtime.boots(),    s.now,
+            options_->version,        disk_.holds,   s.runtime.isStopped()};
 }
 
 void Kubelet::registerNode(Work& s) {

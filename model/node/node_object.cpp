@@ -64,11 +64,18 @@ void setConditions(api::Node& node, const NodeFacts& facts) {
     else
         setNodeCondition(node, "MemoryPressure", false, "KubeletHasSufficientMemory",
                          "kubelet has sufficient memory available", facts.now);
-    setNodeCondition(node, "DiskPressure", false, "KubeletHasNoDiskPressure",
-                     "kubelet has no disk pressure", facts.now);
+    if (facts.diskPressure)
+        setNodeCondition(node, "DiskPressure", true, "KubeletHasDiskPressure",
+                         "kubelet has disk pressure", facts.now);
+    else
+        setNodeCondition(node, "DiskPressure", false, "KubeletHasNoDiskPressure",
+                         "kubelet has no disk pressure", facts.now);
     setNodeCondition(node, "PIDPressure", false, "KubeletHasSufficientPID",
                      "kubelet has sufficient PID available", facts.now);
-    if (facts.networkReady)
+    if (facts.runtimeDown)
+        setNodeCondition(node, "Ready", false, "KubeletNotReady", "container runtime is down",
+                         facts.now);
+    else if (facts.networkReady)
         setNodeCondition(node, "Ready", true, "KubeletReady", "kubelet is posting ready status",
                          facts.now);
     else
@@ -84,7 +91,9 @@ void setConditionsAsInDump(api::Node& node, const api::Node& like, const NodeFac
     api::Node usual;
     setConditions(usual, facts);
     for (api::Condition c : *usual.conditions) {
-        const bool pressed = facts.memoryPressure && c.type == "MemoryPressure";
+        const bool pressed = (facts.memoryPressure && c.type == "MemoryPressure") ||
+                             (facts.diskPressure && c.type == "DiskPressure") ||
+                             (facts.runtimeDown && c.type == "Ready");
         if (const api::Condition* its = api::findCondition(like.conditions, c.type);
             its && !pressed) {
             c.status = its->status;

@@ -15,6 +15,8 @@ struct NodeFacts {
     std::uint32_t boots = 0;
     sim::Time now;
     api::Version version = {};
+    bool diskPressure = false;
+    bool runtimeDown = false;
 };
 
 // The node as it is registered the first time.

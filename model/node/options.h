@@ -98,6 +98,7 @@ struct KubeletOptions {
     // amount, and a tenth of the ephemeral storage, are kept back from allocatable.
     std::int64_t memoryReserveBytes = 100LL << 20;
     int storageReservePercent = 10;
+    int diskThresholdPercent = 15; // imagefs.available, because images lie on the only disk
     sim::Duration evictionMonitorPeriod = sim::seconds(10);
     sim::Duration pressureTransition = sim::minutes(5);
     // What the operating system, the kubelet and the runtime use. Not measured.
@@ -111,10 +112,16 @@ struct KubeletOptions {
     std::int64_t bareMemoryBytes = 16LL << 20;
 };
 
+// With less room than this on its disk, a kubelet evicts pods.
+inline std::int64_t diskThreshold(std::int64_t diskBytes, const KubeletOptions& options) {
+    return diskBytes / 100 * options.diskThresholdPercent;
+}
+
 struct NodeConfig {
     Text name;
     network::Ip ip;
-    Text zone; // topology.kubernetes.io/zone; empty = no label
+    network::Ip server; // Its kubeconfig names the API at this address.
+    Text zone;          // topology.kubernetes.io/zone; empty = no label
     bool controlPlane = false;
     bool untainted = false;
     api::StringMap labels; // further ones

@@ -48,7 +48,10 @@ bool PodRecord::anyRunning(sim::Time at) const {
 }
 
 Runtime::Runtime(Records records)
-    : images_(std::move(records.images)), boots_(records.boots), nextId_(records.nextId) {
+    : images_(std::move(records.images))
+    , boots_(records.boots)
+    , nextId_(records.nextId)
+    , isStopped_(records.isStopped) {
     std::sort(records.pods.begin(), records.pods.end(),
               [](const PodRecord& a, const PodRecord& b) { return a.uid < b.uid; });
     for (PodRecord& pod : records.pods) {
@@ -65,7 +68,8 @@ Runtime::Records Runtime::records() const {
                 .podCidr = cidr_,
                 .nextIp = nextIp_,
                 .boots = boots_,
-                .nextId = nextId_};
+                .nextId = nextId_,
+                .isStopped = isStopped_};
     for (const sim::Cow<PodRecord>& pod : *pods_) out.pods.push_back(*pod);
     return out;
 }

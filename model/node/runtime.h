@@ -150,6 +150,7 @@ public:
         std::uint32_t nextIp = 0;
         std::uint32_t boots = 0;
         std::uint64_t nextId = 1;
+        bool isStopped = false;
     };
     Runtime() = default;
     explicit Runtime(Records records);
@@ -162,6 +163,13 @@ public:
     bool networkReady() const { return !cidr_.empty(); }
     // Counts power-ons; the kubelet tells a reboot by it.
     std::uint32_t boots() const { return boots_; }
+
+    // While containerd is stopped, containers run on, but nobody can start, stop or list them.
+    bool isStopped() const { return isStopped_; }
+    void setStopped(bool stopped) { isStopped_ = stopped; }
+    // The room on the machine's disk, if that is below the threshold of eviction.
+    std::optional<std::int64_t> lowDiskBytes() const { return lowDiskBytes_; }
+    void setLowDiskBytes(std::optional<std::int64_t> bytes) { lowDiskBytes_ = bytes; }
 
     const PodRecord* find(std::string_view uid) const;
     // Of a mirror pod, it finds the static pod.
@@ -223,7 +231,7 @@ public:
                       sim::Time now);
     // The power goes: whatever ran has ended, nobody saw how. Images and records stay.
     void cutPower(sim::Time now);
-    void powerOn() { ++boots_; }
+    void powerOn() { ++boots_, isStopped_ = false; }
 
     // Records what a pod's sandbox has told. Returns whether the kubelet must hear of it.
     bool take(std::string_view uid, const shell::Effect& effect, const shell::Host& host);
@@ -254,6 +262,8 @@ private:
     std::uint32_t nextIp_ = 0; // addresses are given out in turn, as host-local does
     std::uint32_t boots_ = 0;
     std::uint64_t nextId_ = 1;
+    bool isStopped_ = false;
+    std::optional<std::int64_t> lowDiskBytes_;
 };
 
 } // namespace maqueta::node

@@ -96,7 +96,14 @@ api::PodStatus componentStatus(const StaticPod& of, const PodRecord& record, api
     container.restartCount = its.attempt;
     container.state = stateOfRun(its.current, its.notes->message, now);
     container.lastState = stateOfRun(its.last, its.notes->lastMessage, now);
-    if (!running && of.backOff.ns > 0) {
+    if (!running && !of.pullError.empty()) {
+        container.state = container.lastState = {};
+        container.restartCount = 0;
+        container.state.type = api::ContainerState::Type::Waiting;
+        container.state.reason = "ImagePullBackOff";
+        container.state.message = of.pullError;
+        status.phase = api::PodPhase::Pending;
+    } else if (!running && of.backOff.ns > 0) {
         container.lastState = std::exchange(container.state, {});
         container.state.type = api::ContainerState::Type::Waiting;
         container.state.reason = "CrashLoopBackOff";
@@ -153,7 +160,9 @@ void Kubelet::onStaticPods(std::vector<StaticPod> now, Runtime& runtime, Outbox&
         about.pod = {each.pod};
         if (!was && !each.warning.empty())
             podEvent(about, nullptr, "Warning", "NotSimulated", "[model] " + each.warning, s);
-        if (was && each.backOff > was->backOff)
+        if (!each.pullError.empty() && (!was || each.backOff > was->backOff))
+            podEvent(about, &container, "Warning", "Failed", each.pullError, s);
+        else if (was && each.backOff > was->backOff)
             podEvent(about, &container, "Warning", "BackOff",
                      "Back-off restarting failed container " + container.name + " in pod " +
                          podText(*each.pod),

@@ -16,6 +16,7 @@ struct StaticPod {
     bool isComponent = false;
     sim::Duration backOff = {}; // Of a component that waits for its restart.
     std::string warning = {};   // What the model does not read of it.
+    std::string pullError = {}; // Of a component whose image does not exist.
 };
 
 // The pod is named after the node, and its uid is the manifest's hash.
@@ -23,5 +24,9 @@ base::Result<base::Ref<const api::Pod>> staticPodOf(base::Json manifest, std::st
                                                     api::Version version);
 // Whether it came from staticPodOf(), and not from the API.
 bool isFromFile(const api::Pod& pod);
+// The same by its uid, which is no UUID.
+inline bool isHashOfFile(std::string_view uid) {
+    return uid.size() == 32 && uid.find('-') == uid.npos;
+}
 
 } // namespace maqueta::node

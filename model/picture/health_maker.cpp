@@ -87,6 +87,11 @@ private:
         return process.works() && votersReachedBy(process) >= picture_.etcdQuorum;
     }
 
+    bool serves(const ProcessPicture& server) const {
+        const ProcessPicture* member = picture_.processOn(&hostOf(server), ProcessKind::Etcd);
+        return hasMajority(server) && !server.hasWrongPort && !(member && member->hasWrongPort);
+    }
+
     bool enoughMembersRun() const {
         const auto isPlugged = [&](const ProcessPicture* voter) { return hostOf(*voter).plugged; };
         return std::size_t(std::ranges::count_if(voters_, isPlugged)) >= picture_.etcdQuorum;
@@ -115,7 +120,7 @@ private:
             if (!hasLink && hostOf(client).on && hostOf(*entry).on && hostOf(*entry).plugged)
                 hostOf(client).health.cutOff = true;
 
-            const bool isServed = hasLink && (balancer_ || hasMajority(*entry));
+            const bool isServed = hasLink && !client.hasWrongPort && (balancer_ || serves(*entry));
             if (isKubelet)
                 readKubelet(client, isServed);
             else
@@ -135,7 +140,8 @@ private:
         const sim::Time heard = health.heard.value_or(sim::Time{});
         health_.lastWrite = std::max(health_.lastWrite, heard);
 
-        const bool isWanted = kubelet.running || process.wanted;
+        const bool isWanted =
+            kubelet.running || (process.wanted && !world_.startErrorOf(kubelet.id));
         const bool isUnplugged = !machine.plugged && !isServed; // It may have its own API server.
         if (!machine.on || isUnplugged || kubelet.paused || !isWanted) return;
         health.heartbeats = Heartbeats::CutOff;
@@ -154,7 +160,9 @@ private:
             .renewed = std::min(written, world_.now()), .atWork = false, .hasStandby = false};
         for (const ProcessPicture& process : picture_.processes) {
             if (process.kind != kind) continue;
-            const bool isWanted = process.running || world_.process(process.id).wanted;
+            const bool isWanted = process.running ? !process.hasWrongPort
+                                                  : world_.process(process.id).wanted &&
+                                                        !world_.startErrorOf(process.id);
             out.hasStandby |= hostOf(process).on && isWanted && !process.paused;
             if (!process.leads || !hasMajority(process)) continue;
 
@@ -245,13 +253,13 @@ private:
             return enoughMembersRun() ? Writes::Split : Writes::NoMajority;
         if (world_.hasAlarm()) return Writes::Full;
 
-        const auto serves = [&](const ProcessPicture* server) { return hasMajority(*server); };
-        if (std::ranges::none_of(servers_, serves)) return Writes::NoServer;
+        if (std::ranges::none_of(servers_, [&](auto* server) { return serves(*server); }))
+            return Writes::NoServer;
         if (!balancer_) return {};
         if (!balancer_->works() || !hostOf(*balancer_).plugged) return Writes::NoBalancer;
 
         const auto isBehindIt = [&](const ProcessPicture* server) {
-            return serves(server) && linked(*balancer_, *server);
+            return serves(*server) && linked(*balancer_, *server);
         };
         if (std::ranges::none_of(servers_, isBehindIt)) return Writes::BalancerCutOff;
         return {};

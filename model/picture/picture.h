@@ -47,7 +47,8 @@ struct ProcessPicture {
     bool healthy = false; // it can do its work: an API server is ready, a member knows a leader
     // It believes that it leads, and is right: its term is the newest, or the Lease names it.
     bool leads = false;
-    bool believes = false; // it acts as the leader, whatever the others or the Lease say by now
+    bool believes = false;     // it acts as the leader, whatever the others or the Lease say by now
+    bool hasWrongPort = false; // It refuses its clients, or its server refuses it.
     bool works() const { return running && !paused; }
     bool mistaken() const { return believes && !leads; }
     // Of a client of the API that waits before it asks again: what is left of the wait, its length,
@@ -87,6 +88,8 @@ struct FaultPicture {
     network::ProcessId process; // of a fault of a process
     bool oneWay = false;
     Intervention heal;
+    // Of a mistake in a machine's files or services: a word for its badge, and what ends it.
+    base::Sentence badge = {}, advice = {};
 
     bool isCut() const { return !kind && !others.empty(); } // of the network, with two sides
     // Of the way between two machines.

@@ -71,6 +71,7 @@ public:
         scaleSums();
         paintClaims(root_, picture_);
         faults();
+        paintMistakes(w_, picture_);
         paintTraffic(signs, *known, root_, w_, picture_);
         paintHealth(w_, picture_);
         picture_.queue = queueOf(w_);
@@ -93,6 +94,7 @@ private:
             out.machine = static_cast<std::uint32_t>(machine);
             out.running = p.running;
             out.paused = p.paused;
+            out.hasWrongPort = w_.hasWrongPort(out.id);
             out.healthy = p.running && !p.paused;
             if (p.kind == ProcessKind::Etcd) member(p, out);
             if (const api::Client* client = p.running ? w_.clientOf(p) : nullptr) {
@@ -106,7 +108,7 @@ private:
                 }
             }
             if (p.running && p.kind == ProcessKind::ApiServer)
-                out.healthy = !p.paused && w_.apiServer(p).ready();
+                out.healthy = !p.paused && !out.hasWrongPort && w_.apiServer(p).ready();
             picture_.processes.push_back(std::move(out));
         }
         leaders();

@@ -116,6 +116,14 @@ struct TolerationPicture {
 // Kind, namespace and name. Points into the picture.
 using WorkloadKey = std::array<std::string_view, 3>;
 
+// A container that runs although the model knows nothing, or only a part, of what it does.
+struct Assumption {
+    std::string container;
+    std::string image;
+    bool isProbed = false;
+    std::int32_t undeclaredPort = 0; // A probe asks it, and is assumed to get an answer.
+};
+
 struct PodPicture {
     std::string ns;
     std::string name;
@@ -152,6 +160,7 @@ struct PodPicture {
     std::shared_ptr<const std::vector<TolerationPicture>> tolerations;
     // The problem in the pod's own status, or null. Picture::troubleOf adds other causes.
     std::shared_ptr<const Trouble> trouble;
+    std::shared_ptr<const Assumption> assumption; // Null unless it only is assumed to work.
 
     bool isFine() const { return look == PodLook::Ready || look == PodLook::Succeeded; }
     WorkloadKey workloadKey() const { return {workloadKind, ns, workload}; }

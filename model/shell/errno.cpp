@@ -13,6 +13,7 @@ std::string_view text(Errno error) {
     case Errno::Denied: return "Permission denied";
     case Errno::NotPermitted: return "Operation not permitted";
     case Errno::ReadOnly: return "Read-only file system";
+    case Errno::FileTooLarge: return "File too large";
     case Errno::NoSpace: return "No space left on device";
     case Errno::Loop: return "Too many levels of symbolic links";
     case Errno::NameTooLong: return "File name too long";

@@ -18,6 +18,7 @@ enum class Errno : std::uint8_t {
     Denied = 13,
     NotPermitted = 1,
     ReadOnly = 30,
+    FileTooLarge = 27,
     NoSpace = 28,
     Loop = 40,
     NameTooLong = 36,

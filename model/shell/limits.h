@@ -10,6 +10,8 @@
 namespace maqueta::shell::limits {
 
 inline constexpr std::int64_t treeBytes = 16 << 20; // per volume and container
+// From this size on, fallocate and dd only take room on a machine's disk (File::allocated).
+inline constexpr std::int64_t allocatedBytes = 8 << 20;
 inline constexpr std::size_t treeFiles = 4096;
 inline constexpr std::size_t nameBytes = 255;
 inline constexpr std::size_t pathBytes = 1024;

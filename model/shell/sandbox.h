@@ -125,7 +125,8 @@ struct Host {
     Volumes& volumes;
     Budget* budget = nullptr; // Without one, only the limits of a single pod hold.
     SharedContents* contents = nullptr;
-    std::string_view etcdVersion = {}; // of the cluster, whose tools it has
+    std::string_view etcdVersion = {};             // of the cluster, whose tools it has
+    const Environment* machineVariables = nullptr; // A shell on a machine gets these, too.
 };
 
 // A container's state, which outlasts its run.

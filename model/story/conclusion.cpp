@@ -9,6 +9,7 @@
 #include "story/wording/answers.h"
 #include "story/wording/findings.h"
 #include "story/wording/visits.h"
+#include "story/wording/workload_results.h"
 #include "story/words.h"
 #include "story/workload_pods.h"
 #include "trace/beat_object.h"
@@ -273,6 +274,9 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
     if (!other) return out;
 
     const Outcome outcome = other->outcome == Outcome::Open ? Outcome::Open : Outcome::Partly;
+    if (assumedPodOf(story, now))
+        return {outcome, out.says, out.why + other->says, {}, other->diagnosed};
+
     const Sentence whole = other->says + (visits.empty() ? other->why : visits);
     return {outcome,
             out.says,
@@ -290,7 +294,7 @@ Sentence shortTitleOf(const Story& story) {
         return {MAQUETA_TEXT("Story", "Fault: {text}"), {}, {{"text", sentenceIn(cause)}}};
 
     if (effectOf(cause) == cluster::ActEffect::VisitorsCome) return sentenceIn(cause);
-    if (cause.kind == cluster::BeatKind::Maintenance)
+    if (cause.kind == cluster::BeatKind::Maintenance && story.goal == Goal::Maintenance)
         return {MAQUETA_TEXT("Story", "Result: {text}"), {}, {{"text", sentenceIn(cause)}}};
 
     if (cause.kind == cluster::BeatKind::ProcessCrashed)

@@ -116,7 +116,14 @@ void noteWrite(Story& story, const Beat& beat) {
 
 void noteDirectAction(Story& story, const Beat& beat, Goal goal) {
     const bool isAtOnce = beat.at == story.action->at;
-    if (story.goal == Goal::Other) {
+    const bool isOfStaticPod =
+        beat.kind == BeatKind::Maintenance && !beat.get(field::workload).empty();
+    if (isOfStaticPod && story.goal == Goal::Other) {
+        story.goal = beat.get(field::how) == "added" ? Goal::Deploy : Goal::Shrink;
+        story.effect = std::make_shared<const Beat>(beat);
+        story.workload = workloadIn(beat.get(field::target));
+        story.workloads = {story.workload};
+    } else if (story.goal == Goal::Other) {
         story.goal = goal;
         story.effect = std::make_shared<const Beat>(beat);
     } else if (goal == Goal::Repair && story.goal == Goal::Fault && isAtOnce) {

@@ -110,6 +110,12 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "The [kubelet] of {name} reports that its node is Ready."),
      MAQUETA_TEXT("Story", "The Scheduler puts pods only on nodes that are Ready."),
      MAQUETA_TEXT("Story", "writes “Ready”"), "{name}: Ready"},
+    {BeatKind::PodEvicted, When(field::message, "*"), Goals(Maintenance), Milestone::Deleted,
+     Move::Alone, MAQUETA_TEXT("Story", "The kubelet evicts a pod"),
+     MAQUETA_TEXT("Story", "The [kubelet] of {node} evicts a pod of {workload}."),
+     MAQUETA_TEXT(
+         "Story",
+         "Its node is short of a resource. It evicts pod after pod, until there is enough again.")},
     // Visitors.
     {BeatKind::VisitsFail, When(field::node, "*"), harms, Milestone::StillListed, Move::Routes,
      MAQUETA_TEXT("Story", "It still gets requests"),
@@ -132,6 +138,23 @@ constexpr Plot ofReactions[] = {
      MAQUETA_TEXT("Story", "The Service [{service}] drops its {count|pod|pods} on {node}."),
      MAQUETA_TEXT("Story", "kube-proxy rewrites the rules, so no more visits go there. No pod has "
                            "been replaced yet.")},
+
+    // A static pod.
+    {BeatKind::PodCreated, When(field::how, "static"), Goals(Deploy), Milestone::Created,
+     Move::Writes, MAQUETA_TEXT("Story", "The kubelet writes a mirror"),
+     MAQUETA_TEXT("Story", "The [kubelet] of {node} creates a record for {name}."),
+     MAQUETA_TEXT("Story",
+                  "This mirror pod only lets kubectl see it. The file stays the desired state."),
+     MAQUETA_TEXT("Story", "creates a record"), MAQUETA_TEXT("Story", "new pod {name}")},
+    {BeatKind::ContainerStarted, When(field::how, "static"), Goals(Deploy), Milestone::Started,
+     Move::Alone, MAQUETA_TEXT("Story", "The kubelet starts the pod"),
+     MAQUETA_TEXT("Story", "The [kubelet] of {node} starts a container of {workload}."),
+     MAQUETA_TEXT("Story", "It would do so without a control plane, too. That is how the control "
+                           "plane itself starts.")},
+    {BeatKind::PodStopping, When(field::how, "static"), Goals(Shrink), Milestone::Stopped,
+     Move::Alone, MAQUETA_TEXT("Story", "The kubelet stops the pod"),
+     MAQUETA_TEXT("Story", "The [kubelet] of {node} stops a container of {workload}."),
+     MAQUETA_TEXT("Story", "The program gets a signal (SIGTERM) and time to finish.")},
 
     // The pod that goes.
     {BeatKind::EvictionBlocked, nullptr, Goals(Drain), Milestone::Blocked, Move::Hand,

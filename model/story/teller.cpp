@@ -286,7 +286,8 @@ bool Teller::noteMeanwhile(const Beat& beat) {
 
 // The commands around a restore by hand are parts of it, and need no stories of their own.
 void Teller::dropCommands() {
-    while (!stories_.empty() && stories_.back()->cause().kind == BeatKind::Maintenance)
+    while (!stories_.empty() && stories_.back()->cause().kind == BeatKind::Maintenance &&
+           stories_.back()->goal == Goal::Maintenance)
         stories_.pop_back();
 }
 

@@ -2,8 +2,10 @@
 
 #include "api/kinds/pod_rest.h"
 #include "api/view/cluster_view.h"
+#include "base/strings.h"
 #include "images/catalogue.h"
 #include "node/images.h"
+#include "node/pod/probes.h"
 
 #include <algorithm>
 
@@ -16,15 +18,7 @@ bool opens(const api::Container& container, const traffic::Port& port) {
     for (const api::ContainerPort& its : container.ports)
         if (its.containerPort == port.number && its.protocol == port.protocol) return true;
     if (!(port.protocol == "TCP")) return false;
-    for (const base::JsonRef* each :
-         {&container.livenessProbe, &container.readinessProbe, &container.startupProbe}) {
-        if (!*each) continue;
-        const api::Probe& probe = api::readProbe(*each);
-        for (const std::int32_t probed :
-             {probe.httpGet ? probe.httpGet->port.intVal : 0,
-              probe.tcpSocket ? probe.tcpSocket->port.intVal : 0, probe.grpcPort})
-            if (probed == port.number) return true;
-    }
+    if (base::isAmong(port.number, node::probedPorts(container))) return true;
     return container.ports.empty() && port.number != 0 &&
            port.number == node::exposedPort(container.image);
 }

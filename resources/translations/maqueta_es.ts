@@ -3069,6 +3069,10 @@
         <source>Rewinding or reopening has closed the ports of the commands in the background.</source>
         <translation>Al rebobinar o reabrir se han cerrado los puertos de los comandos en segundo plano.</translation>
     </message>
+    <message>
+        <source>This shell runs on the simulated machine %1.</source>
+        <translation>Este shell se ejecuta en la máquina simulada %1.</translation>
+    </message>
 </context>
 <context>
     <name>CourseShelf</name>
@@ -7250,6 +7254,25 @@
     </message>
 </context>
 <context>
+    <name>HelmConfiner</name>
+    <message>
+        <source>helm does not take %1 in this terminal, which keeps it from your real computer.</source>
+        <translation>helm no acepta %1 en esta terminal, que lo mantiene lejos de tu ordenador real.</translation>
+    </message>
+    <message>
+        <source>%1 needs a value.</source>
+        <translation>%1 necesita un valor.</translation>
+    </message>
+    <message>
+        <source>helm has no “%1” in this terminal: no repositories and no plugins. Bring a chart in with File &gt; Copy in, or use the Real shell.</source>
+        <translation>helm no tiene «%1» en esta terminal: no hay repositorios ni plugins. Trae un chart con Archivo &gt; Traer, o usa el shell real.</translation>
+    </message>
+    <message>
+        <source>There is no chart “%1” here, and this terminal has no repositories. Bring it in with File &gt; Copy in, or use the Real shell.</source>
+        <translation>Aquí no hay ningún chart «%1», y esta terminal no tiene repositorios. Tráelo con Archivo &gt; Traer, o usa el shell real.</translation>
+    </message>
+</context>
+<context>
     <name>Import</name>
     <message>
         <source>no node was found</source>
@@ -8914,10 +8937,6 @@
         <translation>el modelo no lee este cambio de {file}: {what}</translation>
     </message>
     <message>
-        <source>the model does not read {file}</source>
-        <translation>el modelo no lee {file}</translation>
-    </message>
-    <message>
         <source>the kubelet of {machine} stops {process}, because it has no valid manifest</source>
         <translation>el kubelet de {machine} detiene {process}, porque no tiene un manifiesto válido</translation>
     </message>
@@ -9049,6 +9068,62 @@
         <source>the API server passes it on</source>
         <translation>el API server la reenvía</translation>
     </message>
+    <message>
+        <source>say that the image of {object} cannot be pulled</source>
+        <translation>decir que la imagen de {object} no se puede descargar</translation>
+    </message>
+    <message>
+        <source>say that the image of {object} fails its probes</source>
+        <translation>decir que la imagen de {object} falla sus sondas</translation>
+    </message>
+    <message>
+        <source>say that the image of {object} keeps crashing</source>
+        <translation>decir que la imagen de {object} falla una y otra vez</translation>
+    </message>
+    <message>
+        <source>load the image {image} onto the nodes</source>
+        <translation>cargar la imagen {image} en los nodos</translation>
+    </message>
+    <message>
+        <source>the model does not read this setting of the kubelet: {what}</source>
+        <translation>el modelo no lee este ajuste del kubelet: {what}</translation>
+    </message>
+    <message>
+        <source>the kubelet of {machine} stops the static pod {pod}</source>
+        <translation>el kubelet de {machine} detiene el pod estático {pod}</translation>
+    </message>
+    <message>
+        <source>the kubelet of {machine} starts the static pod {pod}</source>
+        <translation>el kubelet de {machine} inicia el pod estático {pod}</translation>
+    </message>
+    <message>
+        <source>the disk of {machine} is nearly full</source>
+        <translation>el disco de {machine} está casi lleno</translation>
+    </message>
+    <message>
+        <source>the disk of {machine} has room again</source>
+        <translation>el disco de {machine} vuelve a tener sitio</translation>
+    </message>
+    <message>
+        <source>the {process} of {machine} is mended, and waits for its next start</source>
+        <translation>el {process} de {machine} está corregido y espera su próximo arranque</translation>
+    </message>
+    <message>
+        <source>the {process} of {machine} cannot start: {why}</source>
+        <translation>el {process} de {machine} no arranca: {why}</translation>
+    </message>
+    <message>
+        <source>the {process} of {machine} listens on port {port}, where its clients do not call</source>
+        <translation>el {process} de {machine} escucha en el puerto {port}, al que no llaman sus clientes</translation>
+    </message>
+    <message>
+        <source>the {process} of {machine} calls {server}, where no API server listens</source>
+        <translation>el {process} de {machine} llama a {server}, donde no escucha ningún API server</translation>
+    </message>
+    <message>
+        <source>containerd is stopped on {machine}</source>
+        <translation>containerd está detenido en {machine}</translation>
+    </message>
 </context>
 <context>
     <name>KubectlRun</name>
@@ -9067,6 +9142,10 @@
     <message>
         <source>This port also opens on localhost of your real computer. + opens another terminal.</source>
         <translation>Este puerto también se abre en el localhost de tu ordenador real. + abre otro terminal.</translation>
+    </message>
+    <message>
+        <source>helm is missing. Install it on your real computer, and put it beside Maqueta or on your PATH.</source>
+        <translation>Falta helm. Instálalo en tu ordenador real, y ponlo junto a Maqueta o en tu PATH.</translation>
     </message>
 </context>
 <context>
@@ -9560,10 +9639,6 @@
         <translation>Las vistas de arriba muestran el clúster.</translation>
     </message>
     <message>
-        <source>Just name the image in a pod: the model assumes that it works.</source>
-        <translation>Basta con nombrar la imagen en un pod: el modelo supone que funciona.</translation>
-    </message>
-    <message>
         <source>Try: %1</source>
         <translation>Prueba: %1</translation>
     </message>
@@ -9646,6 +9721,14 @@
     <message>
         <source>%1 selects no pod. Compare its selector with the labels of the pods.</source>
         <translation>%1 no selecciona ningún pod. Compara su selector con las etiquetas de los pods.</translation>
+    </message>
+    <message>
+        <source>There is no docker here. Try: %1</source>
+        <translation>Aquí no hay docker. Prueba: %1</translation>
+    </message>
+    <message>
+        <source>The nodes have %1 now. Nothing is built or copied: the model assumes that it works.</source>
+        <translation>Los nodos ya tienen %1. No se construye ni se copia nada: el modelo supone que funciona.</translation>
     </message>
 </context>
 <context>
@@ -9935,6 +10018,17 @@
     <message>
         <source>policy {name}</source>
         <translation>política {name}</translation>
+    </message>
+</context>
+<context>
+    <name>Pager</name>
+    <message>
+        <source>(END) b: back, /: search, q: quit</source>
+        <translation>(FIN) b: atrás, /: buscar, q: salir</translation>
+    </message>
+    <message>
+        <source>Space: next page, b: back, /: search, q: quit</source>
+        <translation>Espacio: página siguiente, b: atrás, /: buscar, q: salir</translation>
     </message>
 </context>
 <context>
@@ -11005,6 +11099,78 @@
     <message>
         <source>wrong protocol</source>
         <translation>protocolo erróneo</translation>
+    </message>
+    <message>
+        <source>“{word}” in its command is no flag</source>
+        <translation>«{word}», en su comando, no es una opción</translation>
+    </message>
+    <message>
+        <source>it has no flag {flag}</source>
+        <translation>no tiene la opción {flag}</translation>
+    </message>
+    <message>
+        <source>“{value}” is no value for {flag}</source>
+        <translation>«{value}» no es un valor de {flag}</translation>
+    </message>
+    <message>
+        <source>its unit runs {path}, which does not exist</source>
+        <translation>su unidad ejecuta {path}, que no existe</translation>
+    </message>
+    <message>
+        <source>{path} holds no KubeletConfiguration of a known version</source>
+        <translation>{path} no contiene una KubeletConfiguration de una versión conocida</translation>
+    </message>
+    <message>
+        <source>no container runtime listens at {address}</source>
+        <translation>ningún runtime de contenedores escucha en {address}</translation>
+    </message>
+    <message>
+        <source>containerd is stopped</source>
+        <translation>containerd está detenido</translation>
+    </message>
+    <message>
+        <source>its cgroup driver is {driver}, but that of containerd is systemd</source>
+        <translation>su driver de cgroups es {driver}, pero el de containerd es systemd</translation>
+    </message>
+    <message>
+        <source>its image {image} does not exist</source>
+        <translation>su imagen {image} no existe</translation>
+    </message>
+    <message>
+        <source>its image has no program “{name}”</source>
+        <translation>su imagen no tiene el programa «{name}»</translation>
+    </message>
+    <message>
+        <source>no volume brings {path} into its container</source>
+        <translation>ningún volumen lleva {path} a su contenedor</translation>
+    </message>
+    <message>
+        <source>{key} does not name the key of {certificate}</source>
+        <translation>{key} no nombra la clave de {certificate}</translation>
+    </message>
+    <message>
+        <source>--etcd-cafile does not name the authority of etcd</source>
+        <translation>--etcd-cafile no nombra la autoridad de etcd</translation>
+    </message>
+    <message>
+        <source>it needs the flag --etcd-servers</source>
+        <translation>necesita la opción --etcd-servers</translation>
+    </message>
+    <message>
+        <source>no etcd listens at {address}</source>
+        <translation>ningún etcd escucha en {address}</translation>
+    </message>
+    <message>
+        <source>its kubeconfig names no API server</source>
+        <translation>su kubeconfig no nombra ningún API server</translation>
+    </message>
+    <message>
+        <source>the file {path} does not exist</source>
+        <translation>el archivo {path} no existe</translation>
+    </message>
+    <message>
+        <source>{path} is not valid YAML</source>
+        <translation>{path} no es YAML válido</translation>
     </message>
 </context>
 <context>
@@ -13407,6 +13573,565 @@
     </message>
 </context>
 <context>
+    <name>Remarks</name>
+    <message>
+        <source>{image} starts on {node}. The model does not know this image, and assumes that it works</source>
+        <translation>{image} arranca en {node}. El modelo no conoce esta imagen, y supone que funciona</translation>
+    </message>
+    <message>
+        <source>{image} starts on {node}</source>
+        <translation>{image} arranca en {node}</translation>
+    </message>
+    <message>
+        <source>got 1 request</source>
+        <translation>ha recibido 1 petición</translation>
+    </message>
+    <message>
+        <source>got {n} requests</source>
+        <translation>ha recibido {n} peticiones</translation>
+    </message>
+    <message>
+        <source>ends with exit code {code} ({reason})</source>
+        <translation>termina con el código de salida {code} ({reason})</translation>
+    </message>
+    <message>
+        <source>The model only assumes that this container does its work. Your command runs beside it.</source>
+        <translation>El modelo solo supone que este contenedor hace su trabajo. Tu comando se ejecuta a su lado.</translation>
+    </message>
+    <message>
+        <source>The model only assumes that this container does its work, so it prints nothing.</source>
+        <translation>El modelo solo supone que este contenedor hace su trabajo, así que no escribe nada.</translation>
+    </message>
+    <message>
+        <source>A real shell would end here, with its kubelet or API server. This one stays, but you cannot open another until both run.</source>
+        <translation>Un shell real terminaría aquí, con su kubelet o su API server. Este sigue, pero no puedes abrir otro hasta que ambos funcionen.</translation>
+    </message>
+    <message>
+        <source>Warning: {what}</source>
+        <translation>Aviso: {what}</translation>
+    </message>
+    <message>
+        <source>This list is not simulated. The flags are in /etc/kubernetes/manifests/kube-apiserver.yaml.</source>
+        <translation>Esta lista no se simula. Las opciones están en /etc/kubernetes/manifests/kube-apiserver.yaml.</translation>
+    </message>
+    <message>
+        <source>A line has at most 128 KiB.</source>
+        <translation>Una línea tiene como máximo 128 KiB.</translation>
+    </message>
+    <message>
+        <source>Logs are no files here. Use crictl logs or kubectl logs.</source>
+        <translation>Aquí los logs no son archivos. Usa crictl logs o kubectl logs.</translation>
+    </message>
+    <message>
+        <source>The model&apos;s catalogue of images knows no tag &quot;{tag}&quot; of {name}.</source>
+        <translation>El catálogo de imágenes del modelo no conoce la etiqueta &quot;{tag}&quot; de {name}.</translation>
+    </message>
+    <message>
+        <source>The model&apos;s catalogue of images knows no repository &quot;{name}&quot;, but it knows &quot;{meant}&quot;.</source>
+        <translation>El catálogo de imágenes del modelo no conoce el repositorio &quot;{name}&quot;, pero sí &quot;{meant}&quot;.</translation>
+    </message>
+    <message>
+        <source>Certificates are not simulated. This file stands for </source>
+        <translation>Los certificados no se simulan. Este archivo representa a </translation>
+    </message>
+    <message>
+        <source>httpd in the background</source>
+        <translation>httpd en segundo plano</translation>
+    </message>
+    <message>
+        <source>this configuration of Apache</source>
+        <translation>esta configuración de Apache</translation>
+    </message>
+    <message>
+        <source>this configuration of </source>
+        <translation>esta configuración de </translation>
+    </message>
+    <message>
+        <source>these arguments of </source>
+        <translation>estos argumentos de </translation>
+    </message>
+    <message>
+        <source>These commands of {program} are simulated:</source>
+        <translation>Se simulan estos comandos de {program}:</translation>
+    </message>
+    <message>
+        <source>--endpoints needs https://</source>
+        <translation>--endpoints necesita https://</translation>
+    </message>
+    <message>
+        <source>--cacert does not name etcd&apos;s authority</source>
+        <translation>--cacert no nombra la autoridad de etcd</translation>
+    </message>
+    <message>
+        <source>--cert does not name a certificate that etcd accepts</source>
+        <translation>--cert no nombra un certificado que etcd acepte</translation>
+    </message>
+    <message>
+        <source>--key does not name the key of --cert</source>
+        <translation>--key no nombra la clave de --cert</translation>
+    </message>
+    <message>
+        <source>etcd refuses this, because {why}. Use: {flags}</source>
+        <translation>etcd lo rechaza, porque {why}. Usa: {flags}</translation>
+    </message>
+    <message>
+        <source>this output format</source>
+        <translation>este formato de salida</translation>
+    </message>
+    <message>
+        <source>this --command-timeout</source>
+        <translation>este --command-timeout</translation>
+    </message>
+    <message>
+        <source>version 2 of etcd&apos;s API</source>
+        <translation>la versión 2 de la API de etcd</translation>
+    </message>
+    <message>
+        <source>Since etcd 3.6 this is done with: {command}</source>
+        <translation>Desde etcd 3.6 se hace con: {command}</translation>
+    </message>
+    <message>
+        <source>a member with several peer URLs</source>
+        <translation>un miembro con varias URL de peer</translation>
+    </message>
+    <message>
+        <source>more than 20 MiB of input for kubectl</source>
+        <translation>más de 20 MiB de entrada para kubectl</translation>
+    </message>
+    <message>
+        <source>Tab completes kubectl already.</source>
+        <translation>El tabulador ya completa kubectl.</translation>
+    </message>
+    <message>
+        <source>{path} is open in a tab. Close it there to go on.</source>
+        <translation>{path} está abierto en una pestaña. Ciérralo allí para seguir.</translation>
+    </message>
+    <message>
+        <source>this command of kube-webhook-certgen</source>
+        <translation>este comando de kube-webhook-certgen</translation>
+    </message>
+    <message>
+        <source>the language of </source>
+        <translation>el lenguaje de </translation>
+    </message>
+    <message>
+        <source>this port of http.server</source>
+        <translation>este puerto de http.server</translation>
+    </message>
+    <message>
+        <source>The machines have the names that the diagram shows.</source>
+        <translation>Las máquinas tienen los nombres que muestra el diagrama.</translation>
+    </message>
+    <message>
+        <source>the host </source>
+        <translation>el host </translation>
+    </message>
+    <message>
+        <source>the scripts in /docker-entrypoint.d</source>
+        <translation>los scripts de /docker-entrypoint.d</translation>
+    </message>
+    <message>
+        <source>an error page of nginx behind a second proxy_pass</source>
+        <translation>una página de error de nginx tras un segundo proxy_pass</translation>
+    </message>
+    <message>
+        <source>the package </source>
+        <translation>el paquete </translation>
+    </message>
+    <message>
+        <source>The package {name} is installed.</source>
+        <translation>El paquete {name} está instalado.</translation>
+    </message>
+    <message>
+        <source>this configuration of redis-server</source>
+        <translation>esta configuración de redis-server</translation>
+    </message>
+    <message>
+        <source>this form of the command </source>
+        <translation>esta forma del comando </translation>
+    </message>
+    <message>
+        <source>these arguments of stress</source>
+        <translation>estos argumentos de stress</translation>
+    </message>
+    <message>
+        <source>the service </source>
+        <translation>el servicio </translation>
+    </message>
+    <message>
+        <source>-f shows what there is now, and does not follow.</source>
+        <translation>-f muestra lo que hay ahora, y no sigue esperando.</translation>
+    </message>
+    <message>
+        <source>These are simulated: ps, and logs, stop and rm with one ID.</source>
+        <translation>Se simulan: ps, y logs, stop y rm con un solo ID.</translation>
+    </message>
+    <message>
+        <source>Only `journalctl -u kubelet` is simulated.</source>
+        <translation>Solo se simula `journalctl -u kubelet`.</translation>
+    </message>
+    <message>
+        <source>The model does not run this container&apos;s program, so it has no log.</source>
+        <translation>El modelo no ejecuta el programa de este contenedor, así que no tiene log.</translation>
+    </message>
+    <message>
+        <source>This journal has the kubelet&apos;s start, its events and its present problems.</source>
+        <translation>Este registro tiene el arranque del kubelet, sus eventos y sus problemas actuales.</translation>
+    </message>
+    <message>
+        <source>Go to one first: ssh NODE</source>
+        <translation>Ve primero a uno: ssh NODO</translation>
+    </message>
+    <message>
+        <source>etcd still runs on its old data, until it starts again: {command}</source>
+        <translation>etcd sigue con sus datos antiguos hasta que vuelva a arrancar: {command}</translation>
+    </message>
+    <message>
+        <source>this copy of the data folder has no data. Stop etcd before you pack its folder, or use etcdctl snapshot save</source>
+        <translation>esta copia de la carpeta de datos no tiene datos. Detén etcd antes de empaquetar su carpeta, o usa etcdctl snapshot save</translation>
+    </message>
+    <message>
+        <source>this data is that of another member. The peer URL of this one is {url}</source>
+        <translation>estos datos son de otro miembro. La URL de peer de este es {url}</translation>
+    </message>
+    <message>
+        <source>a cluster has at most 16 members</source>
+        <translation>un clúster tiene como máximo 16 miembros</translation>
+    </message>
+    <message>
+        <source>The data in use is not in this file. Use etcdctl snapshot save.</source>
+        <translation>Los datos en uso no están en este archivo. Usa etcdctl snapshot save.</translation>
+    </message>
+    <message>
+        <source>Go to its machine first: ssh {machine}</source>
+        <translation>Ve primero a su máquina: ssh {machine}</translation>
+    </message>
+    <message>
+        <source>panic: the fault crash-loop ends this process after each start.</source>
+        <translation>panic: el fallo crash-loop termina este proceso tras cada arranque.</translation>
+    </message>
+    <message>
+        <source>This process was made to crash.</source>
+        <translation>Se ha hecho caer este proceso.</translation>
+    </message>
+    <message>
+        <source>Docker&apos;s official library has no repository &quot;{name}&quot;.</source>
+        <translation>La biblioteca oficial de Docker no tiene el repositorio &quot;{name}&quot;.</translation>
+    </message>
+    <message>
+        <source>The model does not know {what}, and assumes that it succeeds</source>
+        <translation>El modelo no conoce {what}, y supone que sale bien</translation>
+    </message>
+    <message>
+        <source>The model does not know a part of this container&apos;s command, and assumes that the container does its work. Its log names that part</source>
+        <translation>El modelo no conoce una parte del comando de este contenedor, y supone que el contenedor hace su trabajo. Su log nombra esa parte</translation>
+    </message>
+    <message>
+        <source>The model does not know the image &quot;{image}&quot;, and assumes that it exists and that its command, hooks and probes work</source>
+        <translation>El modelo no conoce la imagen &quot;{image}&quot;, y supone que existe y que su comando, sus hooks y sus sondas funcionan</translation>
+    </message>
+    <message>
+        <source>The model does not know the image &quot;{image}&quot;, and assumes that it works. It even answers the probe on port {port}, which the container does not declare</source>
+        <translation>El modelo no conoce la imagen &quot;{image}&quot;, y supone que funciona. Responde incluso a la sonda del puerto {port}, que el contenedor no declara</translation>
+    </message>
+    <message>
+        <source>the awk script </source>
+        <translation>el script de awk </translation>
+    </message>
+    <message>
+        <source>the date </source>
+        <translation>la fecha </translation>
+    </message>
+    <message>
+        <source>mkdir -v of several levels</source>
+        <translation>mkdir -v de varios niveles</translation>
+    </message>
+    <message>
+        <source>a copy into itself</source>
+        <translation>una copia dentro de sí misma</translation>
+    </message>
+    <message>
+        <source>so large a copy</source>
+        <translation>una copia tan grande</translation>
+    </message>
+    <message>
+        <source>hard links</source>
+        <translation>los enlaces duros</translation>
+    </message>
+    <message>
+        <source>the size </source>
+        <translation>el tamaño </translation>
+    </message>
+    <message>
+        <source>files with holes</source>
+        <translation>los archivos con huecos</translation>
+    </message>
+    <message>
+        <source>so long a format</source>
+        <translation>un formato tan largo</translation>
+    </message>
+    <message>
+        <source>mount with arguments</source>
+        <translation>mount con argumentos</translation>
+    </message>
+    <message>
+        <source>so large an archive</source>
+        <translation>un archivo comprimido tan grande</translation>
+    </message>
+    <message>
+        <source>so long a search</source>
+        <translation>una búsqueda tan larga</translation>
+    </message>
+    <message>
+        <source>time zones</source>
+        <translation>las zonas horarias</translation>
+    </message>
+    <message>
+        <source>the expression </source>
+        <translation>la expresión </translation>
+    </message>
+    <message>
+        <source>a null byte without xargs -0</source>
+        <translation>un byte nulo sin xargs -0</translation>
+    </message>
+    <message>
+        <source>an unmatched quote in xargs</source>
+        <translation>una comilla sin pareja en xargs</translation>
+    </message>
+    <message>
+        <source>so long a command</source>
+        <translation>un comando tan largo</translation>
+    </message>
+    <message>
+        <source>chroot, except to a writable mount of the node&apos;s root</source>
+        <translation>chroot, salvo a un montaje con escritura de la raíz del nodo</translation>
+    </message>
+    <message>
+        <source>such input of base64</source>
+        <translation>esa entrada de base64</translation>
+    </message>
+    <message>
+        <source>so long a dump</source>
+        <translation>un volcado tan largo</translation>
+    </message>
+    <message>
+        <source>hexdump without -C</source>
+        <translation>hexdump sin -C</translation>
+    </message>
+    <message>
+        <source>diff of folders</source>
+        <translation>diff de carpetas</translation>
+    </message>
+    <message>
+        <source>so long a diff</source>
+        <translation>un diff tan largo</translation>
+    </message>
+    <message>
+        <source>cmp without two files</source>
+        <translation>cmp sin dos archivos</translation>
+    </message>
+    <message>
+        <source>seq with </source>
+        <translation>seq con </translation>
+    </message>
+    <message>
+        <source>so much to sort</source>
+        <translation>tanto que ordenar</translation>
+    </message>
+    <message>
+        <source>so many numbers</source>
+        <translation>tantos números</translation>
+    </message>
+    <message>
+        <source>the sed script </source>
+        <translation>el script de sed </translation>
+    </message>
+    <message>
+        <source>sed&apos;s q with several files</source>
+        <translation>la q de sed con varios archivos</translation>
+    </message>
+    <message>
+        <source>so much work for sed</source>
+        <translation>tanto trabajo para sed</translation>
+    </message>
+    <message>
+        <source>cut with the list </source>
+        <translation>cut con la lista </translation>
+    </message>
+    <message>
+        <source>so much text at once</source>
+        <translation>tanto texto de una vez</translation>
+    </message>
+    <message>
+        <source>patterns in curl&apos;s addresses</source>
+        <translation>los patrones en las direcciones de curl</translation>
+    </message>
+    <message>
+        <source>curl with </source>
+        <translation>curl con </translation>
+    </message>
+    <message>
+        <source>this use of ip </source>
+        <translation>este uso de ip </translation>
+    </message>
+    <message>
+        <source>changes to an interface</source>
+        <translation>los cambios en una interfaz</translation>
+    </message>
+    <message>
+        <source>nc -e in a client</source>
+        <translation>nc -e en un cliente</translation>
+    </message>
+    <message>
+        <source>the content of </source>
+        <translation>el contenido de </translation>
+    </message>
+    <message>
+        <source>Killed: the programs of all containers may hold {n} MiB together.</source>
+        <translation>Terminado: los programas de todos los contenedores pueden ocupar {n} MiB en total.</translation>
+    </message>
+    <message>
+        <source>what another container writes to a shared volume</source>
+        <translation>lo que otro contenedor escribe en un volumen compartido</translation>
+    </message>
+    <message>
+        <source>The model does not know {what}. It assumes that this container does its work.</source>
+        <translation>El modelo no conoce {what}. Supone que este contenedor hace su trabajo.</translation>
+    </message>
+    <message>
+        <source>Write the file with: cat &gt; FILE</source>
+        <translation>Escribe el archivo con: cat &gt; ARCHIVO</translation>
+    </message>
+    <message>
+        <source>Type it into the Terminal.</source>
+        <translation>Escríbelo en la Terminal.</translation>
+    </message>
+    <message>
+        <source>On a node, try: crictl ps</source>
+        <translation>En un nodo, prueba: crictl ps</translation>
+    </message>
+    <message>
+        <source>It runs as a service. Use systemctl.</source>
+        <translation>Se ejecuta como servicio. Usa systemctl.</translation>
+    </message>
+    <message>
+        <source>Try ssh NODE cat FILE &gt; FILE, or ssh NODE &apos;cat &gt; FILE&apos; &lt; FILE</source>
+        <translation>Prueba ssh NODO cat ARCHIVO &gt; ARCHIVO, o ssh NODO &apos;cat &gt; ARCHIVO&apos; &lt; ARCHIVO</translation>
+    </message>
+    <message>
+        <source>Add machines in the diagram. In a component&apos;s menu, Start it writes its manifest again.</source>
+        <translation>Añade máquinas en el diagrama. En el menú de un componente, Arrancarlo vuelve a escribir su manifiesto.</translation>
+    </message>
+    <message>
+        <source>Clone it on your real computer. Then choose File &gt; Copy in, or drop the folder here.</source>
+        <translation>Clónalo en tu ordenador real. Luego elige Archivo &gt; Traer, o suelta aquí la carpeta.</translation>
+    </message>
+    <message>
+        <source>Try: kubectl kustomize</source>
+        <translation>Prueba: kubectl kustomize</translation>
+    </message>
+    <message>
+        <source>Use it in the Real shell, or in your own terminal: Cluster &gt; Connect.</source>
+        <translation>Úsalo en el shell real, o en tu propia terminal: Clúster &gt; Conectar.</translation>
+    </message>
+    <message>
+        <source>Try kubectl&apos;s -o jsonpath, or grep.</source>
+        <translation>Prueba -o jsonpath de kubectl, o grep.</translation>
+    </message>
+    <message>
+        <source>Is /usr/bin in PATH?</source>
+        <translation>¿Está /usr/bin en PATH?</translation>
+    </message>
+    <message>
+        <source>Help &gt; Manual &gt; kubectl and shells lists what it has.</source>
+        <translation>Ayuda &gt; Manual &gt; kubectl and shells enumera lo que tiene.</translation>
+    </message>
+    <message>
+        <source>The model does not know {what}.</source>
+        <translation>El modelo no conoce {what}.</translation>
+    </message>
+    <message>
+        <source>The model does not know {what}. {instead}</source>
+        <translation>El modelo no conoce {what}. {instead}</translation>
+    </message>
+    <message>
+        <source>so much work in one command</source>
+        <translation>tanto trabajo en un solo comando</translation>
+    </message>
+    <message>
+        <source>a script that is so long, or comes through a pipe</source>
+        <translation>un script tan largo, o que llega por una tubería</translation>
+    </message>
+    <message>
+        <source>declare -p of an array</source>
+        <translation>declare -p de un array</translation>
+    </message>
+    <message>
+        <source>printf with </source>
+        <translation>printf con </translation>
+    </message>
+    <message>
+        <source>umask with letters</source>
+        <translation>umask con letras</translation>
+    </message>
+    <message>
+        <source>a test that is nested so deeply</source>
+        <translation>una prueba tan anidada</translation>
+    </message>
+    <message>
+        <source>the regular expression </source>
+        <translation>la expresión regular </translation>
+    </message>
+    <message>
+        <source>so many functions</source>
+        <translation>tantas funciones</translation>
+    </message>
+    <message>
+        <source>descriptors above 9</source>
+        <translation>los descriptores mayores que 9</translation>
+    </message>
+    <message>
+        <source>so many braces</source>
+        <translation>tantas llaves</translation>
+    </message>
+    <message>
+        <source>(( as the start of two subshells</source>
+        <translation>(( como inicio de dos subshells</translation>
+    </message>
+    <message>
+        <source>extended patterns</source>
+        <translation>los patrones extendidos</translation>
+    </message>
+    <message>
+        <source>a script that is nested so deeply</source>
+        <translation>un script tan anidado</translation>
+    </message>
+    <message>
+        <source>$(( as the start of a subshell</source>
+        <translation>$(( como inicio de un subshell</translation>
+    </message>
+    <message>
+        <source>Only kubectl port-forward and proxy listen on localhost here. Otherwise use minikube ip, or an EXTERNAL-IP.</source>
+        <translation>Aquí solo kubectl port-forward y proxy escuchan en localhost. Si no, usa minikube ip, o una EXTERNAL-IP.</translation>
+    </message>
+    <message>
+        <source>A real laptop would not reach this address: it works only inside the cluster.</source>
+        <translation>Un portátil real no llegaría a esta dirección: solo funciona dentro del clúster.</translation>
+    </message>
+    <message>
+        <source>This cluster has no Ingress controller. The model answers anyway, but a real cluster needs one.</source>
+        <translation>Este clúster no tiene controlador de Ingress. El modelo responde igualmente, pero un clúster real necesita uno.</translation>
+    </message>
+    <message>
+        <source>what the server at {place} answers</source>
+        <translation>lo que responde el servidor de {place}</translation>
+    </message>
+    <message>
+        <source>the indirect expansion of an array</source>
+        <translation>la expansión indirecta de un array</translation>
+    </message>
+</context>
+<context>
     <name>ReportWriter</name>
     <message>
         <source>Weak spots</source>
@@ -15229,6 +15954,18 @@
     <message>
         <source>will be overwritten</source>
         <translation>se sobrescribirá</translation>
+    </message>
+    <message>
+        <source>Assumed</source>
+        <translation>Supuesto</translation>
+    </message>
+    <message>
+        <source>The model does not know its program, and only assumes that it works.</source>
+        <translation>El modelo no conoce su programa, y solo supone que funciona.</translation>
+    </message>
+    <message>
+        <source>assumed to work</source>
+        <translation>se supone que funciona</translation>
     </message>
 </context>
 <context>
@@ -20568,6 +21305,98 @@
         <source>The kernel kills its container: OOMKilled. The pod&apos;s record stays.</source>
         <translation>El kernel termina su contenedor: OOMKilled. El registro del pod se queda.</translation>
     </message>
+    <message>
+        <source>You add a static pod</source>
+        <translation>Añades un pod estático</translation>
+    </message>
+    <message>
+        <source>[You] write the manifest of {workload} on {machine}.</source>
+        <translation>[Tú] escribes el manifiesto de {workload} en {machine}.</translation>
+    </message>
+    <message>
+        <source>Its kubelet reads that folder. No API server and no Scheduler is asked.</source>
+        <translation>Su kubelet lee esa carpeta. No se pregunta a ningún API server ni al Scheduler.</translation>
+    </message>
+    <message>
+        <source>You remove a static pod</source>
+        <translation>Quitas un pod estático</translation>
+    </message>
+    <message>
+        <source>[You] take the manifest of {workload} away from {machine}.</source>
+        <translation>[Tú] quitas de {machine} el manifiesto de {workload}.</translation>
+    </message>
+    <message>
+        <source>Its kubelet stops a pod whose file is gone.</source>
+        <translation>Su kubelet detiene un pod cuyo archivo ya no está.</translation>
+    </message>
+    <message>
+        <source>The kubelet evicts a pod</source>
+        <translation>El kubelet desaloja un pod</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} evicts a pod of {workload}.</source>
+        <translation>El [kubelet] de {node} desaloja un pod de {workload}.</translation>
+    </message>
+    <message>
+        <source>Its node is short of a resource. It evicts pod after pod, until there is enough again.</source>
+        <translation>A su nodo le falta un recurso. Desaloja un pod tras otro, hasta que vuelve a haber bastante.</translation>
+    </message>
+    <message>
+        <source>The kubelet writes a mirror</source>
+        <translation>El kubelet escribe un espejo</translation>
+    </message>
+    <message>
+        <source>The [kubelet] of {node} creates a record for {name}.</source>
+        <translation>El [kubelet] de {node} crea un registro para {name}.</translation>
+    </message>
+    <message>
+        <source>This mirror pod only lets kubectl see it. The file stays the desired state.</source>
+        <translation>Este pod espejo solo sirve para que kubectl lo vea. El estado deseado sigue siendo el archivo.</translation>
+    </message>
+    <message>
+        <source>It would do so without a control plane, too. That is how the control plane itself starts.</source>
+        <translation>También lo haría sin control plane. Así arranca el propio control plane.</translation>
+    </message>
+    <message>
+        <source>The kubelet stops the pod</source>
+        <translation>El kubelet detiene el pod</translation>
+    </message>
+    <message>
+        <source>The program gets a signal (SIGTERM) and time to finish.</source>
+        <translation>El programa recibe una señal (SIGTERM) y tiempo para terminar.</translation>
+    </message>
+    <message>
+        <source>The cause: {why}.</source>
+        <translation>La causa: {why}.</translation>
+    </message>
+    <message>
+        <source>{node} reports DiskPressure, until 5 min after it has room</source>
+        <translation>{node} informa de DiskPressure, hasta 5 min después de tener sitio</translation>
+    </message>
+    <message>
+        <source>{machine} is broken.</source>
+        <translation>{machine} está averiada.</translation>
+    </message>
+    <message>
+        <source>Only its file asked for it. Its mirror in the API has gone with it.</source>
+        <translation>Solo lo pedía su archivo. Su espejo en la API se ha ido con él.</translation>
+    </message>
+    <message>
+        <source>The static pod {name} runs.</source>
+        <translation>El pod estático {name} se ejecuta.</translation>
+    </message>
+    <message>
+        <source>Its record is only a mirror: if you delete that, it comes back. Remove the file instead.</source>
+        <translation>Su registro es solo un espejo: si lo borras, vuelve. Quita el archivo en su lugar.</translation>
+    </message>
+    <message>
+        <source>The model only assumes that {image} works.</source>
+        <translation>El modelo solo supone que {image} funciona.</translation>
+    </message>
+    <message>
+        <source>The model only assumes that {image} works, and answers its probe on the undeclared port {port}.</source>
+        <translation>El modelo solo supone que {image} funciona, y que responde a su sonda en el puerto no declarado {port}.</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -21996,6 +22825,74 @@
     <message>
         <source>Correct the ConfigMap {name}. Undoing a rollout leaves it as it is.</source>
         <translation>Corrige el ConfigMap {name}. Deshacer un rollout lo deja como está.</translation>
+    </message>
+    <message>
+        <source>You have said that {image} fails. Use another image.</source>
+        <translation>Has dicho que {image} falla. Usa otra imagen.</translation>
+    </message>
+    <message>
+        <source>It works again</source>
+        <translation>Vuelve a funcionar</translation>
+    </message>
+    <message>
+        <source>Its imagePullPolicy is Never. Load the image onto the nodes.</source>
+        <translation>Su imagePullPolicy es Never. Carga la imagen en los nodos.</translation>
+    </message>
+    <message>
+        <source>Load the image</source>
+        <translation>Cargar la imagen</translation>
+    </message>
+    <message>
+        <source>The nodes have its image, but its imagePullPolicy is Always.</source>
+        <translation>Los nodos tienen su imagen, pero su imagePullPolicy es Always.</translation>
+    </message>
+    <message>
+        <source>Check the image&apos;s name. If you have built it, say so.</source>
+        <translation>Revisa el nombre de la imagen. Si la has construido tú, dilo.</translation>
+    </message>
+    <message>
+        <source>It exists</source>
+        <translation>Existe</translation>
+    </message>
+    <message>
+        <source>See journalctl -u kubelet.</source>
+        <translation>Mira journalctl -u kubelet.</translation>
+    </message>
+    <message>
+        <source>See crictl ps -a and crictl logs.</source>
+        <translation>Mira crictl ps -a y crictl logs.</translation>
+    </message>
+    <message>
+        <source>waits</source>
+        <translation>espera</translation>
+    </message>
+    <message>
+        <source>Each failed start has made that wait longer.</source>
+        <translation>Cada arranque fallido ha alargado esa espera.</translation>
+    </message>
+    <message>
+        <source>cannot start</source>
+        <translation>no arranca</translation>
+    </message>
+    <message>
+        <source>wrong port</source>
+        <translation>puerto erróneo</translation>
+    </message>
+    <message>
+        <source>Correct its manifest.</source>
+        <translation>Corrige su manifiesto.</translation>
+    </message>
+    <message>
+        <source>Correct its kubeconfig, and restart it.</source>
+        <translation>Corrige su kubeconfig y reinícialo.</translation>
+    </message>
+    <message>
+        <source>Type there: {command}</source>
+        <translation>Escribe allí: {command}</translation>
+    </message>
+    <message>
+        <source>no containerd</source>
+        <translation>sin containerd</translation>
     </message>
 </context>
 <context>
@@ -24113,6 +25010,10 @@
     <message>
         <source>In a pod</source>
         <translation>En un pod</translation>
+    </message>
+    <message>
+        <source>Maximize the terminal</source>
+        <translation>Maximizar la terminal</translation>
     </message>
 </context>
 <context>
@@ -27125,6 +28026,17 @@ GPL-3.0-or-later</translation>
     </message>
 </context>
 <context>
+    <name>maqueta::app::ViewOffer</name>
+    <message>
+        <source>Show it in Traffic</source>
+        <translation>Verlo en Tráfico</translation>
+    </message>
+    <message>
+        <source>Show it in Application</source>
+        <translation>Verlo en Aplicación</translation>
+    </message>
+</context>
+<context>
     <name>maqueta::app::VisitorsGauge</name>
     <message>
         <source>The shop has visitors</source>
@@ -27469,6 +28381,22 @@ GPL-3.0-or-later</translation>
     <message>
         <source>A request or a limit cannot be removed in place.</source>
         <translation>Un request o un límite no se puede quitar en el sitio.</translation>
+    </message>
+    <message>
+        <source>Its image cannot be pulled</source>
+        <translation>Su imagen no se puede descargar</translation>
+    </message>
+    <message>
+        <source>Its probes always fail</source>
+        <translation>Sus sondas fallan siempre</translation>
+    </message>
+    <message>
+        <source>Its program always crashes</source>
+        <translation>Su programa falla siempre</translation>
+    </message>
+    <message>
+        <source>Let it fail…</source>
+        <translation>Hacer que falle…</translation>
     </message>
 </context>
 <context>
@@ -30506,6 +31434,13 @@ GPL-3.0-or-later</translation>
     <message>
         <source>From Kubernetes 1.33 on, right-click the pod and choose Resize… to keep it.</source>
         <translation>Desde Kubernetes 1.33, haz clic derecho en el pod y elige Redimensionar… para conservarlo.</translation>
+    </message>
+</context>
+<context>
+    <name>std</name>
+    <message>
+        <source>helm cannot use the path “%1” in this terminal. Give the file a plainer name.</source>
+        <translation>helm no puede usar la ruta «%1» en esta terminal. Dale al archivo un nombre más sencillo.</translation>
     </message>
 </context>
 </TS>

@@ -200,11 +200,26 @@ private Q_SLOTS:
         QVERIFY(lessons::sameVersion(lesson.value(), handIn.value().lesson));
     }
 
+    void onlyFilesOfTodayCheckOfficialNames() {
+        const auto checks = [](const document::Settings& settings) {
+            return settings.values.at(cluster::officialNamesSetting) != 0;
+        };
+        const auto stageOf = [](const std::string& name) {
+            const std::string path = tests::sourceDir() + "/tests/data/lessons/" + name;
+            return lessons::readLesson(manifest::readFile(path).value(), {}).value().stage;
+        };
+
+        QVERIFY(checks(reopened("format-5.maqueta").settings));
+        QVERIFY(checks(stageOf("format-3.maqueta-lesson").cluster.settings));
+        QVERIFY(!checks(reopened("bakery.maqueta").settings));
+        QVERIFY(!checks(stageOf("format-2.maqueta-lesson").cluster.settings));
+    }
+
     void aCalmClusterStaysCalm_data() {
         QTest::addColumn<QString>("way");
         // The picture is of format 3, which left out the files of pods.
         for (const char* way : {"a replay", "a picture", "another model", "another fingerprint",
-                                "a preview", "bakery.maqueta", "bakery.svg"})
+                                "a preview", "bakery.maqueta", "bakery.svg", "format-5.maqueta"})
             QTest::newRow(way) << way;
     }
     void aCalmClusterStaysCalm() {

@@ -55,7 +55,7 @@ class OpenShellsTest : public tests::ProgramTest {
         return tests::opened(again.value()).world();
     }
     static std::string fileOn(const cluster::World& world, const char* machine, const char* path) {
-        return cluster::readMachineFile(world, world.findMachine(machine), path);
+        return cluster::readMachineFile(world, world.findMachine(machine), path).value_or("");
     }
 
 private Q_SLOTS:

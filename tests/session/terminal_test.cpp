@@ -305,15 +305,47 @@ private Q_SLOTS:
                  qPrintable(stage_->printed()));
     }
 
-    void etcdctlWarnsOfCertificates() {
-        run("ssh controlplane");
+    void inACourseTheTerminalIsOnTheControlPlaneAndEtcdNeedsCertificates() {
+        stage_ = std::make_unique<TerminalStage>(std::make_unique<app::Player>(
+            document::newCluster(cluster::courseTopology()), std::vector<base::Json>(), "",
+            sim::Time() + sim::seconds(30)));
+        QVERIFY(run("hostname; etcdctl snapshot save /tmp/a || ls /tmp/a")
+                    .contains(QRegularExpression(
+                        "^controlplane\nError: context deadline exceeded\n.*\nls: ")));
         run("cd /etc/kubernetes/pki; export ETCDCTL_CACERT=etcd/ca.crt; cp etcd/peer.* /tmp");
         QVERIFY(run("etcdctl member list").contains("--cert does not name"));
         QVERIFY(run("etcdctl member list --cert /tmp/peer.crt --key etcd/server.key")
                     .contains("--key does not"));
         QVERIFY(run("etcdctl member list --cacert ca.crt").contains("--cacert does not"));
-        QVERIFY(!run("etcdctl member list --cert /tmp/peer.crt --key /tmp/peer.key")
-                     .contains("Warning"));
+        QVERIFY(run("etcdctl member list --cert /tmp/peer.crt --key /tmp/peer.key")
+                    .contains("started"));
+    }
+
+    void earlierLinesAreListedAndFound() {
+        run("echo one");
+        run("echo two");
+        QCOMPARE(run("source <(kubectl completion bash; echo A=3); echo $A"), "3");
+        QCOMPARE(run("\x12"
+                     "echo o"),
+                 "one");
+        QCOMPARE(run("\x12"
+                     "echo\x12\x12\x05s"),
+                 "twos");
+        QCOMPARE(run("history | head -n 2"), "1  echo one\n    2  echo two");
+    }
+
+    void helmInstallsAChartOfTheSimulatedComputerAndReachesNothingElse() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        QCOMPARE(run("helm create lamp; ls lamp/Chart.yaml"), "Creating lamp\nlamp/Chart.yaml");
+        run("echo 'replicaCount: 2' > /tmp/two.yaml");
+        QVERIFY(run("helm install lamp ./lamp -f /tmp/two.yaml").contains("STATUS: deployed"));
+        QCOMPARE(run("kubectl get deployment lamp -o jsonpath={.spec.replicas}"), "2");
+
+        for (const char* line :
+             {"install a lamp --post-renderer=sh", "install a lamp --dependency-update",
+              "repo add a http://127.0.0.1:1", "plugin list", "install a oci://127.0.0.1:1/a",
+              "template a lamp -f http://127.0.0.1:1/a", "create b --starter /etc"})
+            QVERIFY2(run(QString("helm ") + line).contains("this terminal"), line);
     }
 
     void aRestoreThatSplitsEtcdSaysSoInAnyOrder() {

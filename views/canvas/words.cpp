@@ -257,6 +257,7 @@ QString faultText(const char* text) {
 }
 
 QString faultName(const cluster::FaultPicture& fault) {
+    if (!fault.badge.empty()) return sentenceText(fault.badge);
     if (!fault.kind) {
         if (fault.isCut()) return CanvasText::tr("cut");
         if (std::holds_alternative<cluster::PowerOn>(fault.heal))
@@ -270,6 +271,7 @@ QString faultName(const cluster::FaultPicture& fault) {
 
 // What comes of it, in the words of the legend.
 QString faultMeaning(const cluster::FaultPicture& fault) {
+    if (!fault.advice.empty()) return sentenceText(fault.advice);
     if (!fault.kind) {
         if (fault.isCut()) return CanvasText::tr("no message passes");
         if (std::holds_alternative<cluster::PowerOn>(fault.heal))

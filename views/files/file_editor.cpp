@@ -31,9 +31,12 @@ FileEditor::FileEditor(const QString& path, const QString& machine, const QStrin
     text_->setMinimumHeight(24);
     remark_->setTextInteractionFlags(Qt::TextSelectableByMouse);
 
-    auto* head = newRow({{title_, 1}, discard_, save_});
-    head->setSpacing(6);
-    newColumn(this, {12, 4, 8, 6}, 4, {head, {text_, 1}, remark_});
+    // All else stands at the side, so that the text has as many lines as the terminal.
+    auto* side = new QWidget(this);
+    side->setFixedWidth(scaled(230));
+    newColumn(side, {0, 6, 0, 6}, 6, {title_, save_, discard_, {remark_, 1}});
+    remark_->setAlignment(Qt::AlignTop);
+    newRow(this, {8, 0, 8, 0}, 10, {{text_, 1}, side});
 
     connect(save_, &QToolButton::clicked, this, &FileEditor::saveAndClose);
     connect(discard_, &QToolButton::clicked, this, &FileEditor::closed);

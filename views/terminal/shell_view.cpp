@@ -1,5 +1,6 @@
 #include "views/terminal/shell_view.h"
 
+#include "base/terminal/paging.h"
 #include "views/style/fonts.h"
 #include "views/style/system_keys.h"
 #include "views/terminal/shell_access.h"
@@ -105,7 +106,7 @@ void ShellView::follow(bool toEnd) {
     QScrollBar* bar = verticalScrollBar();
     bar->setRange(0, screen_.above());
     bar->setPageStep(screen_.rows());
-    if (toEnd) bar->setValue(bar->maximum());
+    if (toEnd || isPaging()) bar->setValue(isPaging() ? pager_->topRow() : bar->maximum());
     viewport()->update();
     if (!QAccessible::isActive()) return;
     if (auto* access = dynamic_cast<ShellAccess*>(QAccessible::queryAccessibleInterface(this)))
@@ -114,7 +115,11 @@ void ShellView::follow(bool toEnd) {
 
 void ShellView::take(const QByteArray& bytes) {
     const bool atEnd = verticalScrollBar()->value() == verticalScrollBar()->maximum();
-    screen_.take(bytes);
+    const qsizetype mark = bytes.lastIndexOf(base::pagingMark);
+    screen_.take(bytes.left(mark + 1));
+    if (mark >= 0) pager_.emplace(screen_);
+    screen_.take(bytes.mid(mark + 1));
+
     selection_.reset(); // its rows have moved
     follow(atEnd);
     if (hasFocus()) QGuiApplication::inputMethod()->update(Qt::ImCursorRectangle);
@@ -122,6 +127,7 @@ void ShellView::take(const QByteArray& bytes) {
 
 void ShellView::clear() {
     screen_.clear();
+    pager_.reset();
     selection_.reset();
     follow(true);
 }
@@ -192,6 +198,7 @@ void ShellView::copy() const {
 }
 
 void ShellView::paste() {
+    pager_.reset();
     screen_.paste(QApplication::clipboard()->text());
     follow(true);
 }
@@ -233,8 +240,16 @@ void ShellView::keyPressEvent(QKeyEvent* event) {
         const int step = event->key() == Qt::Key_PageUp ? -screen_.rows() : screen_.rows();
         return verticalScrollBar()->setValue(verticalScrollBar()->value() + step);
     }
+    if (isPaging() && !isOfWindow(*event)) return turnPage(*event);
+
+    if (!event->text().isEmpty() && !isOfWindow(*event)) pager_.reset();
     if (isOfWindow(*event) || !screen_.press(*event))
         return QAbstractScrollArea::keyPressEvent(event);
+    follow(true);
+}
+
+void ShellView::turnPage(const QKeyEvent& key) {
+    if (!pager_->press(key)) pager_.reset();
     follow(true);
 }
 
@@ -255,9 +270,10 @@ void ShellView::wheelEvent(QWheelEvent* event) {
     const double turned = event->angleDelta().y() / 120.0;
     const int rows = int(std::lround(turned * rowsOfWheel));
     // A pager or an editor has its own way of scrolling.
-    if (screen_.isWholeScreen()) {
+    if (screen_.isWholeScreen() || isPaging()) {
         const QKeyEvent key(QEvent::KeyPress, rows > 0 ? Qt::Key_Up : Qt::Key_Down, Qt::NoModifier);
-        for (int i = 0; i < std::abs(rows); ++i) screen_.press(key);
+        for (int i = 0; i < std::abs(rows); ++i)
+            isPaging() ? turnPage(key) : void(screen_.press(key));
     } else {
         verticalScrollBar()->setValue(verticalScrollBar()->value() - rows);
     }
@@ -272,6 +288,7 @@ void ShellView::paintEvent(QPaintEvent*) {
     const int first = verticalScrollBar()->value();
     for (int i = 0; i < screen_.rows(); ++i)
         drawRow(painter, first + i, shellMargin / 2.0 + i * cell_.height());
+    if (isPaging()) return drawFooter(painter);
     if (screen_.showsCursor()) drawCursor(painter);
     if (preedit_.isEmpty()) return;
     QFont underlined = letters_;
@@ -317,6 +334,15 @@ void ShellView::drawRow(QPainter& painter, int row, double y) const {
         painter.setPen(ink);
         painter.drawText(QPointF(box.left(), y + ascent_), cell.text);
     }
+}
+
+void ShellView::drawFooter(QPainter& painter) const {
+    const double top = shellMargin / 2.0 + (screen_.rows() - 1) * cell_.height();
+    painter.fillRect(QRectF(0, top, viewport()->width(), cell_.height()),
+                     palette().color(QPalette::Text));
+    painter.setFont(letters_);
+    painter.setPen(palette().color(QPalette::Base));
+    painter.drawText(QPointF(shellMargin, top + ascent_), pager_->footer());
 }
 
 QRectF ShellView::cellBox(QPoint cell) const {

@@ -2,6 +2,7 @@
 // come in by take(), and go out by answered().
 #pragma once
 
+#include "views/terminal/pager.h"
 #include "views/terminal/vt_screen.h"
 
 #include <QAbstractScrollArea>
@@ -60,8 +61,12 @@ private:
     QRectF cellBox(QPoint cell) const; // in the viewport
     QRectF cursorBox() const;
     void drawCursor(QPainter& painter) const;
+    bool isPaging() const { return pager_ && pager_->isNeeded(); }
+    void turnPage(const QKeyEvent& key);
+    void drawFooter(QPainter& painter) const;
 
     VtScreen screen_;
+    std::optional<Pager> pager_;
     QFont letters_;
     QSizeF cell_;
     double ascent_ = 0;

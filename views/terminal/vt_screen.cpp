@@ -85,7 +85,10 @@ struct VtScreen::Calls {
         while (!row.empty() && isBlank(row.back())) row.pop_back();
         std::deque<Row>& above = of(user).above_;
         above.push_back(std::move(row));
-        if (above.size() > mostAbove) above.pop_front();
+        if (above.size() > mostAbove) {
+            above.pop_front();
+            ++of(user).dropped_;
+        }
         of(user).mayReturn_ = std::min(of(user).mayReturn_ + 1, above.size());
         return 1;
     }

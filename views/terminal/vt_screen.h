@@ -50,6 +50,7 @@ public:
     int rows() const { return rows_; }
     int columns() const { return columns_; }
     int above() const { return static_cast<int>(above_.size()); } // rows that have scrolled out
+    int dropped() const { return dropped_; }                      // rows that are no longer kept
     // Counted from the oldest that is kept.
     std::vector<VtCell> row(int number) const;
     QString textOf(int row, int from, int to) const;
@@ -70,6 +71,7 @@ private:
     std::deque<Row> above_;
     // How many rows return when the screen grows: those that left since it was last cleared.
     std::size_t mayReturn_ = 0;
+    int dropped_ = 0;
     bool taking_ = false;
     bool showsCursor_ = true;
     bool wholeScreen_ = false;

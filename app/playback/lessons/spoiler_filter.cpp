@@ -40,7 +40,7 @@ void keepSymptoms(cluster::Picture& picture) {
     // A stopped process shows on its chip, and its menu starts it. Other faults keep their badges,
     // because they are healed there.
     std::erase_if(picture.faults, [](const cluster::FaultPicture& fault) {
-        return std::holds_alternative<cluster::StartProcess>(fault.heal);
+        return std::holds_alternative<cluster::StartProcess>(fault.heal) || !fault.advice.empty();
     });
 }
 

@@ -45,7 +45,10 @@ const api::ApiServer* WorldBackend::server(std::string& why, bool evenUnready) c
     network::ProcessId server = chosen();
     if (evenUnready && !isThere(server) && isThere(balancer))
         server = anyRunning(ProcessKind::ApiServer);
-    if (isThere(server)) return &world_.apiServer(world_.process(server));
+    const auto& people = world_.processesOf(ProcessKind::Client);
+    const bool isRefused = server.valid() && !balancer.valid() && !people.empty() &&
+                           world_.isRefusedBy(people.front(), server);
+    if (isThere(server) && !isRefused) return &world_.apiServer(world_.process(server));
     why = balancer.valid() && !isThere(balancer) ? "the load balancer does not answer"
                                                  : "no API server is ready";
     return nullptr;

@@ -123,20 +123,25 @@ std::vector<Logs::Line> Logs::read(Reader& reader, const cluster::World& world) 
             lines.push_back({atEnd(run.startedAt - skew), std::move(text), true});
     if (!run.read && !std::exchange(reader.toldStart, true))
         add(atEnd(run.startedAt - skew),
-            found.container->image + " starts on " + pod.nodeName +
-                (!images::isKnown(found.container->image) &&
-                         startLinesOf(found.container->image, pod).empty()
-                     ? ". The model does not know this image, and assumes that it works"
-                     : ""));
+            base::fill(!images::isKnown(found.container->image) &&
+                               startLinesOf(found.container->image, pod).empty()
+                           ? MAQUETA_TEXT("Remarks", "{image} starts on {node}. The model does not "
+                                                     "know this image, and assumes that it works")
+                           : MAQUETA_TEXT("Remarks", "{image} starts on {node}"),
+                       {{"image", found.container->image.str()}, {"node", pod.nodeName.str()}}));
     const auto log = world.traffic()->logs.find(pod.meta.uid);
     if (log != world.traffic()->logs.end() && pod.spec->containers.front().name == reader.of.name)
         for (const cluster::PodLog::Line& line : *log->second.lines)
             if (line.at >= reader.from && run.running(line.at + skew))
-                add(line.at, "got " + std::to_string(line.requests) +
-                                 (line.requests == 1 ? " request" : " requests"));
+                add(line.at,
+                    base::fill(line.requests == 1 ? MAQUETA_TEXT("Remarks", "got 1 request")
+                                                  : MAQUETA_TEXT("Remarks", "got {n} requests"),
+                               {{"n", std::to_string(line.requests)}}));
     if (found.over && !run.read)
-        add(atEnd(run.endsAt - skew), "ends with exit code " + std::to_string(run.exitCode) + " (" +
-                                          std::string(node::text(run.reason)) + ")");
+        add(atEnd(run.endsAt - skew),
+            base::fill(MAQUETA_TEXT("Remarks", "ends with exit code {code} ({reason})"),
+                       {{"code", std::to_string(run.exitCode)},
+                        {"reason", std::string(node::text(run.reason))}}));
     reader.from = world.now() + sim::nanoseconds(1);
     return lines;
 }

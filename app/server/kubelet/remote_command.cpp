@@ -3,6 +3,7 @@
 #include "api/codec/parts.h"
 #include "api/kinds/pod_rest.h"
 #include "app/server/handler/world_backend.h"
+#include "base/sentence.h"
 #include "base/utf8.h"
 #include "cluster/world.h"
 #include "machines/containers/sessions.h"
@@ -83,8 +84,8 @@ void RemoteCommand::execBeside(std::vector<std::string> command) {
     // `kubectl debug node` only wants a shell, and gets one, so it needs no notice.
     if (!WorldBackend::debugsNode(*of_.pod))
         print(CommandChannel::Err,
-              "[model] The model only assumes that this container does its work. Your "
-              "command runs beside it.\n");
+              base::remark(MAQUETA_TEXT("Remarks", "The model only assumes that this container "
+                                                   "does its work. Your command runs beside it.")));
     if (command.empty()) command.emplace_back("sh");
     exec(std::move(command));
 }
@@ -101,8 +102,8 @@ void RemoteCommand::attach(bool fromStart) {
         if (stdin_ && !found.over)
             return execBeside(fromStart ? commandOfSpec(spec) : std::vector<std::string>());
         print(CommandChannel::Err,
-              "[model] The model only assumes that this container does its work, so it "
-              "prints nothing.\n");
+              base::remark(MAQUETA_TEXT("Remarks", "The model only assumes that this container "
+                                                   "does its work, so it prints nothing.")));
     }
 
     run_ = found.run->id;
@@ -223,8 +224,10 @@ void RemoteCommand::passOutput(bool withEcho) {
         (!backend.kubeletAnswers(of_.pod->nodeName) || !backend.server(why))) {
         toldOfOutage_ = true;
         print(CommandChannel::Err,
-              "\n[model] A real shell would end here, with its kubelet or API server. This one "
-              "stays, but you cannot open another until both run.\n");
+              '\n' +
+                  base::remark(MAQUETA_TEXT(
+                      "Remarks", "A real shell would end here, with its kubelet or API server. "
+                                 "This one stays, but you cannot open another until both run.")));
     }
     const ContainerRun found = findRun(world, of_, run_);
     const shell::Session* session = sessionIn(found);

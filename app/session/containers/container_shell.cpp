@@ -1,10 +1,12 @@
 #include "app/session/containers/container_shell.h"
 
 #include "app/session/containers/container_look.h"
+#include "base/terminal/paging.h"
 #include "cluster/world.h"
 #include "machines/containers/sessions.h"
 #include "views/canvas/words.h"
 #include "views/style/trace_words.h"
+#include "views/terminal/remarks.h"
 
 #include <algorithm>
 
@@ -92,11 +94,23 @@ ContainerShell::ContainerShell(Player& player, ShellRequest request, TerminalSer
         screen_.notice = tr("No shell can be opened: %1.").arg(views::errorText(status.error()));
 }
 
-cluster::ExecInContainer ContainerShell::opening() const {
+// Returns the machine that the Terminal logs in to at once, or an empty text.
+std::string ContainerShell::firstLogin(const cluster::World& world) const {
+    const network::ProcessId server = world.anyApiServer();
+    if (!isTerminal() || !world.configuration().machines.asInCourses || !server.valid()) return {};
+
+    const bool isReached =
+        world.linked(world.findMachine(request_.pod.name.section('/', -1).toStdString()),
+                     world.process(server).machine);
+    return isReached ? world.hostOf(server).spec.name : "";
+}
+
+cluster::ExecInContainer ContainerShell::opening(const cluster::World& world) const {
+    const std::string login = firstLogin(world);
     return {.ns = request_.pod.ns.toStdString(),
             .pod = request_.pod.name.toStdString(),
             .container = request_.container.toStdString(),
-            .command = {program_},
+            .command = login.empty() ? shell::Words{program_} : shell::Words{"ssh", login},
             .opensStdin = true,
             .tty = true,
             .session = request_.id.toStdString(),
@@ -104,7 +118,9 @@ cluster::ExecInContainer ContainerShell::opening() const {
 }
 
 base::Status ContainerShell::open(Player& player) {
-    if (base::Status status = player.actions().actForClient(cluster::builtIn(opening())); !status)
+    if (base::Status status =
+            player.actions().actForClient(cluster::builtIn(opening(player.history().world())));
+        !status)
         return status;
     const history::Journal& journal = player.history().journal();
     act_ = journal.pathAct(journal.pathLength() - 1)->number;
@@ -141,7 +157,7 @@ bool ContainerShell::isOpen(const cluster::World& world) const {
 cluster::World ContainerShell::worldWithShell(const Player& player) const {
     cluster::World world = player.history().world();
     cluster::BlindObserver nobody;
-    if (!isOpen(world)) static_cast<void>(world.apply(opening(), 0, nobody));
+    if (!isOpen(world)) static_cast<void>(world.apply(opening(world), 0, nobody));
     return world;
 }
 
@@ -173,7 +189,7 @@ Reply ContainerShell::type(Player& player, std::string_view keys) {
     read(player, true);
     while (!keys.empty() && screen_.notice.isEmpty()) {
         if (keys.front() == '\t' && externals_ && !kubectlCompletions_ &&
-            player.lesson().permits(opening()) &&
+            player.lesson().permits(opening(player.history().world())) &&
             externals_->beginCompletion(player, worldWithShell(player),
                                         editor_.line().substr(0, editor_.cursor())))
             return heldKeys_ = keys, completes_ = true, Reply();
@@ -319,9 +335,14 @@ QString ContainerShell::whyOver(const cluster::World& world) const {
 // Short lines, for a terminal at the side.
 std::string ContainerShell::heading(const cluster::World& world) const {
     if (!isTerminal()) return "\r\x1b[90m$ " + command_ + "\x1b[0m\n";
-    const network::ProcessId server = world.anyApiServer();
+    const std::string login = firstLogin(world);
+    const auto& kubelets = world.processesOf(cluster::ProcessKind::Kubelet);
+    const network::ProcessId server =
+        login.empty() || kubelets.empty() ? world.anyApiServer() : kubelets.back();
     const QStringList lines{
-        tr("This shell runs on a simulated computer."),
+        login.empty()
+            ? tr("This shell runs on a simulated computer.")
+            : tr("This shell runs on the simulated machine %1.").arg(views::toQString(login)),
         tr("Try: %1").arg("kubectl get pods -o wide"),
         tr("Machines: ssh %1")
             .arg(server.valid() ? views::toQString(world.hostOf(server).spec.name) : "NODE"),
@@ -347,10 +368,13 @@ void ContainerShell::read(Player& player, bool withEcho) {
     const bool idle = showsOnlyPrompt(player, open);
     if (std::exchange(idle_, idle) != idle) forget();
     const bool jumped = !std::exchange(drawn_, true);
-    if (idle && jumped)
+    if (idle && jumped) {
+        const std::string login = firstLogin(history.world());
+        const std::string prompt = "root@" + (login.empty() ? "you" : login) + ":~# ";
         screen_ = {.clears = true,
-                   .bytes = QByteArray::fromStdString(
-                       editor_.show(heading(history.world()) + "root@you:~# "))};
+                   .bytes =
+                       QByteArray::fromStdString(editor_.show(heading(history.world()) + prompt))};
+    }
     if (idle) return;
 
     if (!session && !own_) {
@@ -382,11 +406,12 @@ void ContainerShell::showOutput(const Player& player, const shell::Session& sess
     for (const shell::Printed& each : session.output.since(std::exchange(read_, end)))
         if (withEcho || each.channel != shell::Channel::Echo) printed += each.bytes;
 
+    if (redraw) std::erase(printed, base::pagingMark); // That text has been read.
     if (externals_ && !player.hasFuture() && !toldCutOff_)
         toldCutOff_ =
             addCutOffNotice(*externals_, placeIn(world).sandbox->externalCommands(session.id),
                             session.awaitsInput, printed);
-    screen_.bytes += QByteArray::fromStdString(editor_.show(printed));
+    screen_.bytes += QByteArray::fromStdString(editor_.show(views::withRemarksTranslated(printed)));
 }
 
 std::optional<ShellScreen> ContainerShell::takeScreen(Player& player) {

@@ -47,7 +47,8 @@ public:
 
 private:
     bool isTerminal() const { return cluster::isTerminalSession(request_.id.toStdString()); }
-    cluster::ExecInContainer opening() const;
+    std::string firstLogin(const cluster::World& world) const;
+    cluster::ExecInContainer opening(const cluster::World& world) const;
     base::Status open(Player& player);
     const shell::Session* sessionIn(const cluster::World& world) const;
     bool isOpen(const cluster::World& world) const;

@@ -26,11 +26,14 @@ Json entryNamed(const Json& config, const std::string& kind, const std::string& 
 
 bool isOfThisCluster(std::string_view address, const cluster::World& world) {
     const auto [host, port] = base::cut(address, ':');
-    const network::MachineId machine = cluster::machineAt(world, host);
-    const bool serves =
-        machine.valid() && (world.findProcess(machine, cluster::ProcessKind::ApiServer).valid() ||
-                            world.findProcess(machine, cluster::ProcessKind::LoadBalancer).valid());
-    return port == "6443" && (serves || base::isListed(host, "localhost 127.0.0.1"));
+    network::ProcessId server =
+        base::isListed(host, "localhost 127.0.0.1") ? world.anyApiServer() : network::ProcessId();
+    if (const network::MachineId machine = cluster::machineAt(world, host); machine.valid())
+        for (const auto kind :
+             {cluster::ProcessKind::ApiServer, cluster::ProcessKind::LoadBalancer})
+            if (const network::ProcessId id = world.findProcess(machine, kind); id.valid())
+                server = id;
+    return server.valid() && port == std::to_string(world.portsOf(server).listens);
 }
 
 Json realUser(const Json& user, const shell::FileSystem& files, std::string_view folder,

@@ -2,6 +2,7 @@
 
 #include "app/console/kubectl_helper.h"
 #include "app/platform/process.h"
+#include "app/session/terminal/helm_line.h"
 #include "base/utf8.h"
 
 #include <QSaveFile>
@@ -23,10 +24,10 @@ QString ownFolder() {
 }
 
 // The package's own comes first, because the person's may be too old for this server.
-QString findKubectl() {
+QString findClient(const QString& name) {
     const QString own =
-        QStandardPaths::findExecutable("kubectl", {ownFolder() + "/../lib/maqueta", ownFolder()});
-    return own.isEmpty() ? QStandardPaths::findExecutable("kubectl") : own;
+        QStandardPaths::findExecutable(name, {ownFolder() + "/../lib/maqueta", ownFolder()});
+    return own.isEmpty() ? QStandardPaths::findExecutable(name) : own;
 }
 
 std::vector<std::string> kubeconfigPathsOf(const shell::ExternalCommand& command,
@@ -58,13 +59,21 @@ KubectlRun::KubectlRun(const shell::ExternalCommand& command, const Setting& set
 
 base::Status KubectlRun::start(const shell::ExternalCommand& command, const Setting& setting,
                                const std::optional<std::string>& completes) {
-    const QString program = findKubectl();
+    const bool isHelm = command.args.front() == "helm";
+    const QString program = findClient(isHelm ? "helm" : "kubectl");
+    if (program.isEmpty() && isHelm)
+        return base::Error{tr("helm is missing. Install it on your real computer, and put it "
+                              "beside Maqueta or on your PATH.")
+                               .toStdString()};
     if (program.isEmpty())
         return base::Error{tr("kubectl is missing. Put it beside Maqueta or on your PATH; every "
                               "package of Maqueta has it.")
                                .toStdString()};
     if (!folder_.isValid()) return base::Error{folder_.errorString().toStdString()};
-    auto line = confinedLine(shell::wordsFrom(command.args, 1), command.workingDir, setting.typed);
+
+    const shell::Words words = shell::wordsFrom(command.args, 1);
+    auto line = isHelm ? confinedHelmLine(words, command.workingDir, setting.files)
+                       : confinedLine(words, command.workingDir, setting.typed);
     if (!line) return line.error();
 
     // kubectl names its folder without links, as macOS has one in /var.
@@ -149,6 +158,8 @@ QProcessEnvironment KubectlRun::environmentFor(const KubectlLine& line,
     set({"KUBE_EDITOR", "KUBECTL_EXTERNAL_DIFF"},
         QDir::separator() == '/' ? "maqueta" : "maqueta.exe");
     set({"KUBERC"}, "off");
+    set({"HELM_NO_PLUGINS"}, "1");
+    set({"HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME"}, folder_.filePath("helm"));
     set({"GIT_ALLOW_PROTOCOL"}, "none"); // A kustomization may name a repository.
     set({"NoDefaultCurrentDirectoryInExePath"}, "1");
     // Go uses no proxy for 127.0.0.1, so only the window's server can be reached.

@@ -1,5 +1,5 @@
-// One run of the real kubectl for a command of a simulated shell. It has a folder of its own with
-// copies of the files that it names, an empty home, and none of this program's environment.
+// One run of the real kubectl or helm for a command of a simulated shell. It has its own folder
+// with copies of the files that it names, an empty home, and none of this program's environment.
 //
 // kubectl starts Maqueta itself as its editor and diff program (console/kubectl_helper.h). That
 // helper asks this class to run the editor or diff of the simulated machine.

@@ -5,6 +5,7 @@
 #include "app/playback/player.h"
 #include "base/strings.h"
 #include "machines/containers/places.h"
+#include "node/pod/words.h"
 #include "traffic/known.h"
 #include "views/style/trace_words.h"
 #include "visits/request_facts.h"
@@ -65,7 +66,7 @@ public:
     Minikube(Player& player, const std::vector<std::string>& words) : player_(player) {
         constexpr std::string_view takeValues =
             "-n --namespace --node --nodes -p --profile -o --output --driver --cpus --memory "
-            "--addons --kubernetes-version";
+            "--addons --kubernetes-version -t --tag -f --file";
         for (auto word = words.begin(); word != words.end(); ++word) {
             const auto [flag, value] = base::cut(*word, '=');
             if (!word->starts_with('-'))
@@ -84,7 +85,8 @@ public:
             {"start", &Minikube::start},     {"status", &Minikube::status},
             {"version", &Minikube::version}, {"ip", &Minikube::ip},
             {"service", &Minikube::service}, {"tunnel", &Minikube::tunnel},
-            {"addons", &Minikube::addons},   {"node", &Minikube::node}};
+            {"addons", &Minikube::addons},   {"node", &Minikube::node},
+            {"image", &Minikube::image},     {"cache", &Minikube::image}};
         const auto command = commands.find(operands_[0]);
         if (command == commands.end() || flag("-h --help"))
             fail(wayOn());
@@ -142,14 +144,13 @@ private:
             {"stop pause unpause", tr("Use the node's power switch in the diagram.")},
             {"delete profile", tr("For a new cluster, choose File > New.")},
             {"dashboard", tr("The views above show the cluster.")},
-            {"image cache docker-env",
-             tr("Just name the image in a pod: the model assumes that it works.")},
+            {"docker-env", tr("There is no docker here. Try: %1").arg("minikube image load NAME")},
             {"mount cp", tr("Try: %1").arg("minikube ssh 'cat > FILE' < FILE")},
             {"logs", tr("Try: %1").arg("minikube ssh journalctl -u kubelet")}};
 
         QString text = tr("This minikube is simulated, and has only: %1.")
                            .arg("start, status, version, ip, ssh, kubectl, service, tunnel, "
-                                "addons, node add, node list");
+                                "addons, image load, image build, image ls, node add, node list");
         for (const auto& [commands, way] : ways)
             if (base::isListed(operands_[0], commands)) text += '\n' + way;
         return text;
@@ -259,6 +260,26 @@ private:
         if (!onlyUrls)
             remark(tr("This address is simulated: use curl here. To use your browser, right-click "
                       "the Service."));
+    }
+
+    void image() {
+        const std::string& verb = operands_[1];
+        if (base::isListed(verb, "ls list")) {
+            std::set<std::string> names;
+            for (const base::Text& name : world().kubeletOptions().images.onNodes())
+                names.insert(name.str());
+            for (const auto& stored : world().runtime(cluster::minikubeNodeOf(world())).images())
+                names.insert(maqueta::node::fullImageName(stored.name));
+            for (const std::string& name : names) print(name);
+            return;
+        }
+
+        const std::string name = verb == "build" ? flag("-t --tag").value_or("") : operands_[2];
+        if (!base::isListed(verb, "load add pull build") || name.empty()) return fail(wayOn());
+        if (act(cluster::PublishImage{.image = name, .onlyOnNodes = true}))
+            remark(tr("The nodes have %1 now. Nothing is built or copied: the model assumes that "
+                      "it works.")
+                       .arg(name.c_str()));
     }
 
     void tunnel() {

@@ -52,7 +52,8 @@ std::vector<Action> MenuTable::rows() {
         menu("namespace", tr("Namespace"), "namespaces"),
         menu("zoom", tr("Zoom"), "fit actualSize zoomIn zoomOut"),
         menu("panels", tr("Panels"),
-             "inspector whatHappened - editPanel events queue lesson charts terminal newTerminal - "
+             "inspector whatHappened - editPanel events queue lesson charts terminal newTerminal "
+             "maximizeTerminal - "
              "dockBeside paletteNames resetLayout"),
         menu("arrange", tr("Arrange"), "byRole byZone byLabel inGrid - align tidyUp"),
         menu("byLabel", tr("Workers by label"), "labels"),

@@ -7,6 +7,7 @@
 #include "app/window/dialogs/popover.h"
 #include "picture/pod_table.h"
 #include "picture/words/pod_trouble.h"
+#include "story/wording/workload_results.h"
 #include "views/canvas/controls/picture_buttons.h"
 #include "views/canvas/words.h"
 #include "views/style/as_is.h"
@@ -37,6 +38,20 @@ Present presentOf(const cluster::Picture* now, const Part& part) {
     const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
     const cluster::WorkloadPicture* w = now->workload({part.object.kind.toStdString(), ns, name});
     return w ? Present{w->wanted, QString::fromStdString(w->image)} : Present{};
+}
+
+bool isPodOf(const Part& part, const cluster::PodPicture& pod) {
+    return pod.ns == part.object.ns.toStdString() &&
+           (part.kind == Part::Kind::Pod ? pod.name : pod.workload) ==
+               part.object.name.toStdString();
+}
+
+std::shared_ptr<const cluster::Assumption> assumptionIn(const cluster::Picture* now,
+                                                        const Part& part) {
+    if (now)
+        for (const cluster::PodPicture& pod : now->pods)
+            if (pod.assumption && isPodOf(part, pod)) return pod.assumption;
+    return nullptr;
 }
 
 struct PodSizes {
@@ -133,13 +148,10 @@ void WorkloadActs::fillRollouts(QMenu& menu, const Part& part, QPoint at) {
 void WorkloadActs::fillImages(QMenu& menu, const Part& part) {
     const auto now = picture();
     if (!now) return;
-    const std::string ns = part.object.ns.toStdString(), name = part.object.name.toStdString();
     std::set<std::string> images;
     const auto table = cluster::podTableOf(*now);
     for (const std::uint32_t index : table->unwell())
-        if (const cluster::PodPicture& pod = now->pods[index];
-            pod.trouble && pod.ns == ns &&
-            (part.kind == Part::Kind::Pod ? pod.name : pod.workload) == name)
+        if (const cluster::PodPicture& pod = now->pods[index]; pod.trouble && isPodOf(part, pod))
             images.insert(cluster::unpublishedImageOf(*pod.trouble));
     images.erase("");
     for (const std::string& image : images) {
@@ -147,6 +159,38 @@ void WorkloadActs::fillImages(QMenu& menu, const Part& part) {
         addAct(menu, hands(text, cluster::PublishImage{}), cluster::PublishImage{image})
             ->setPriority(QAction::HighPriority);
     }
+}
+
+void WorkloadActs::fillFlaws(QMenu& menu, const Part& part, const cluster::Assumption& assumed) {
+    using How = cluster::Misbehave::How;
+    const std::pair<QString, How> ways[] = {{tr("Its image cannot be pulled"), How::NoImage},
+                                            {tr("Its probes always fail"), How::FailsProbes},
+                                            {tr("Its program always crashes"), How::KeepsCrashing}};
+    for (const auto& [text, how] : ways) {
+        auto flaw = aimedAt<cluster::Misbehave>(part);
+        flaw.container = assumed.container;
+        flaw.how = how;
+        if (how != How::FailsProbes || assumed.isProbed) addAct(menu, hands(text), flaw);
+    }
+}
+
+void WorkloadActs::prepare(const Moment& moment, Display& display) {
+    const bool showsConclusion = display.frame.caption == moment.conclusion && moment.story;
+    if (!showsConclusion || !display.offer.isEmpty() || moment.frame.teaches || moment.exercise ||
+        moment.comparison)
+        return;
+
+    const cluster::PodPicture* pod = story::assumedPodOf(*moment.story, *display.frame.picture);
+    if (!pod) return;
+
+    display.offer = tr("Let it fail…");
+    display.takeOffer = [this, owner = views::objectPart(pod->workloadKind, pod->ns, pod->workload),
+                         assumed = pod->assumption] {
+        auto* menu = new QMenu(workspace_.window);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        fillFlaws(*menu, owner, *assumed);
+        menu->popup(QCursor::pos());
+    };
 }
 
 void WorkloadActs::fillTroubles(QMenu& menu, const Part& part, QPoint at) {
@@ -161,6 +205,7 @@ void WorkloadActs::fillTroubles(QMenu& menu, const Part& part, QPoint at) {
         trouble.how = how;
         addAct(menu, hands(text), trouble);
     }
+    if (const auto assumed = assumptionIn(picture().get(), part)) fillFlaws(menu, part, *assumed);
     menu.addAction(hands(tr("Set the load…")), this, [=, this] { askUsage(part, at); });
     if (!hasRollouts(part)) return;
     addAct(menu, kubectl(tr("Set a missing image")), imageChange(part, "nginx:does-not-exist"));

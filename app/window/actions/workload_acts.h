@@ -14,12 +14,15 @@ public:
     std::vector<Action> actions() override;
     void fillPartMenu(QMenu& menu, const Part& part, QPoint at) override;
     bool use(const Drop& drop) override;
+    void prepare(const Moment& moment, Display& display) override;
 
 private:
     void fillPodMenu(QMenu& menu, const Part& part, QPoint at);
     void fillRollouts(QMenu& menu, const Part& part, QPoint at);
     // Offers "It exists" for each image of the part's pods that the catalogue considers missing.
     void fillImages(QMenu& menu, const Part& part);
+    // Offers the ways in which the image of an assumed pod may fail.
+    void fillFlaws(QMenu& menu, const Part& part, const cluster::Assumption& assumed);
     void fillTroubles(QMenu& menu, const Part& part, QPoint at);
     void misbehave(const Part& part, cluster::Misbehave::How how);
     // kubectl rollout undo, of the Deployment that the part is or belongs to.

@@ -74,6 +74,11 @@ ContainerCommands::ContainerCommands(Workspace& workspace)
     connect(workspace.files, &DocumentFiles::opened, this, &ContainerCommands::closeAll);
 }
 
+void ContainerCommands::toggleMaximized() {
+    if (dock_->isHidden()) workspace_.registry->action("terminal")->trigger();
+    workspace_.layout->setDockMaximized(!workspace_.layout->isDockMaximized());
+}
+
 std::vector<Action> ContainerCommands::actions() {
     return {
         {"openShell",
@@ -81,6 +86,11 @@ std::vector<Action> ContainerCommands::actions() {
          {shellKey},
          [this] { openShell(selected(), centre()); }},
         {"newTerminal", tr("New terminal"), {}, [this] { addTerminal(); }},
+        {"maximizeTerminal",
+         tr("Maximize the terminal"),
+         {Qt::CTRL | Qt::SHIFT | Qt::Key_M},
+         [this] { toggleMaximized(); },
+         [this] { return workspace_.layout->isDockMaximized(); }},
         {"podFiles", tr("Files of a pod"), {}, [this] { openFiles(selected()); }},
         {"podLog",
          tr("Log of a pod"),

@@ -36,6 +36,7 @@ private:
     void addShell(const cluster::PodPicture& pod, const QString& container);
     ContainerShellPage* terminal(int number); // Adds its tab if needed.
     void addTerminal();
+    void toggleMaximized();
     ContainerShellPage* addPage(const views::ObjectReference& pod, const QString& container);
     void closePage(QWidget* page);
     void closeAll();

@@ -34,8 +34,9 @@ ContainerShellPage::ContainerShellPage(Session& session, QWidget* parent)
     connect(copier_, &FileCopier::told, copied_, &QLabel::show);
     connect(bar_, &views::MessageBar::accepted, this, &ContainerShellPage::anotherWanted);
     connect(view_, &views::ShellView::answered, this, &ContainerShellPage::type);
-    connect(view_, &views::ShellView::resized, this,
-            [this](int columns) { service_.resizeShell(request_.id, columns); });
+    connect(view_, &views::ShellView::resized, this, [this, known = 0](int columns) mutable {
+        if (std::exchange(known, columns) != columns) service_.resizeShell(request_.id, columns);
+    });
     connect(&service_, &ContainerService::shellShown, this, &ContainerShellPage::showScreen);
 }
 

@@ -232,6 +232,11 @@ void WindowLayout::setDockBeside(bool beside) {
     share();
 }
 
+void WindowLayout::setDockMaximized(bool maximized) {
+    isDockMaximized_ = maximized;
+    share();
+}
+
 void WindowLayout::reset() {
     for (const QLatin1String key : {besideKey, dockHeightKey, dockWidthKey}) settings_.remove(key);
     share();
@@ -243,11 +248,14 @@ void WindowLayout::dragDock(int length) {
 }
 
 void WindowLayout::share() {
+    isDockMaximized_ = isDockMaximized_ && !views_.dock->isHidden();
+    views_.canvas->setHidden(isDockMaximized_);
+
     const QSize least = presenting_ ? leastPresentedCanvas * slide_ : leastCanvas;
     for (QWidget* page : std::as_const(pages_)) page->setGeometry(centre_->rect());
     views_.palette->setHidden(hidesPalette());
     shareWidth(least.width());
-    shareHeight(least.height());
+    shareHeight(isDockMaximized_ ? 0 : least.height());
 }
 
 void WindowLayout::shareWidth(int canvasWidth) {
@@ -260,7 +268,7 @@ void WindowLayout::shareWidth(int canvasWidth) {
     // A form needs the window's width, and so do two branches that are compared.
     const bool mayStandBeside =
         !dock->pageHasOwnHead() && views_.compare->isHidden() && spare - strip >= useful;
-    const bool beside = mayStandBeside && dockWantedBeside();
+    const bool beside = mayStandBeside && dockWantedBeside() && !isDockMaximized_;
     dock->offerOtherPlace(mayStandBeside);
     if (beside != dock->isBeside()) {
         (beside ? rows_ : canvasRow_)->removeWidget(dock);
@@ -294,7 +302,7 @@ void WindowLayout::shareHeight(int leastHeight) {
     const bool crowded = below && height - leastHeight < views::scaled(usefulDockHeight);
     placeTimeline(crowded || bottom > 0);
     if (crowded) height += timeline;
-    if (below) dock->setLength(std::min(wanted, height - leastHeight));
+    if (below) dock->setLength(isDockMaximized_ ? height : std::min(wanted, height - leastHeight));
 }
 
 } // namespace maqueta::app

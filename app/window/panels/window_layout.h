@@ -59,6 +59,9 @@ public:
     double slide() const { return slide_; }
     bool dockWantedBeside() const;
     void setDockBeside(bool beside);
+    // The dock takes the place of the diagram, until it is closed.
+    bool isDockMaximized() const { return isDockMaximized_; }
+    void setDockMaximized(bool maximized);
     // Forgets all that a person chose.
     void reset();
 
@@ -95,6 +98,7 @@ private:
     const QWidget* highPage_ = nullptr;
     double slide_ = 1;
     bool presenting_ = false;
+    bool isDockMaximized_ = false;
     bool isTimelineRevealed_ = false;
 };
 

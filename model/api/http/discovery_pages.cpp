@@ -1,6 +1,7 @@
 #include "api/http/discovery_pages.h"
 
 #include "api/http/served_groups.h"
+#include "base/sentence.h"
 #include "base/strings.h"
 
 #include <algorithm>
@@ -204,8 +205,9 @@ std::optional<Page> componentPage(const std::string& name, Version version) {
                      "\nEmulation version: " + version.text() +
                      "\nPaths: /flagz /healthz /livez /readyz /statusz /version\n");
     if (name == "flagz" && version.has(Feature::ComponentFlagz))
-        return plain("[model] This list is not simulated. The flags are in "
-                     "/etc/kubernetes/manifests/kube-apiserver.yaml.\n");
+        return plain(base::remark(MAQUETA_TEXT("Remarks",
+                                               "This list is not simulated. The flags are in "
+                                               "/etc/kubernetes/manifests/kube-apiserver.yaml.")));
     return std::nullopt;
 }
 

@@ -1,4 +1,5 @@
 #include "base/terminal/line_editor.h"
+#include "base/sentence.h"
 #include "base/utf8.h"
 
 #include <algorithm>
@@ -62,7 +63,7 @@ LineEditor::Typed LineEditor::take(std::string_view& keys, const Complete& compl
         // A long paste is drawn once, and not for each letter.
         const auto plain = static_cast<std::size_t>(
             std::ranges::find_if(keys, [](char c) { return c < ' ' || c > '~'; }) - keys.begin());
-        if (plain > shortestPaste && unfinished_.empty()) {
+        if (plain > shortestPaste && unfinished_.empty() && !search_) {
             replace(cursor_, cursor_, keys.substr(0, plain), typed.echo);
             keys.remove_prefix(plain);
             afterReturn_ = false;
@@ -76,6 +77,7 @@ LineEditor::Typed LineEditor::take(std::string_view& keys, const Complete& compl
         unfinished_ += byte;
         if (!isWholeKey(unfinished_)) continue;
         const std::string key = std::exchange(unfinished_, {});
+        if (search_ && pressInSearch(key, typed.echo)) continue;
         if (key.front() == escapeKey)
             pressEscaped(std::string_view(key).substr(1), typed.echo);
         else if (static_cast<unsigned char>(key.front()) < ' ' || key.front() == deleteKey)
@@ -92,7 +94,8 @@ void LineEditor::press(char key, Typed& typed, const Complete& complete) {
     case '\r':
     case '\n':
         if (overflowed_)
-            return send(Typed::Sends::Interrupt, "\n[model] A line has at most 128 KiB.", typed);
+            return send(Typed::Sends::Interrupt,
+                        "\n[model] " MAQUETA_TEXT("Remarks", "A line has at most 128 KiB."), typed);
         typed.line = line_ + '\n';
         if (!line_.empty() && (history_.empty() || history_.back() != line_))
             history_.push_back(line_);
@@ -113,6 +116,7 @@ void LineEditor::press(char key, Typed& typed, const Complete& complete) {
     case control('F'): return moveTo(after(cursor_), echo);
     case control('P'): return pressEscaped("[A", echo);
     case control('N'): return pressEscaped("[B", echo);
+    case control('R'): search_ = {{}, prompt_}; return search(recalled_, echo);
     case control('L'): echo += "\x1b[H\x1b[J" + prompt_; return drawFrom(0, echo);
     case '\t': return completeWord(complete, echo);
     default: return;
@@ -146,6 +150,41 @@ void LineEditor::recall(std::size_t entry, std::string& echo) {
     if (recalled_ == history_.size()) fresh_ = line_;
     recalled_ = entry;
     replace(0, line_.size(), entry < history_.size() ? history_[entry] : fresh_, echo);
+}
+
+bool LineEditor::pressInSearch(const std::string& key, std::string& echo) {
+    std::string& sought = search_->sought;
+    if (key.front() == control('R')) {
+        search(recalled_, echo);
+    } else if (key.front() == deleteKey || key.front() == control('H')) {
+        while (!sought.empty() && !beginsCharacter(sought.back())) sought.pop_back();
+        if (!sought.empty()) sought.pop_back();
+        search(history_.size(), echo);
+    } else if (static_cast<unsigned char>(key.front()) >= ' ') {
+        sought += key;
+        search(std::min(recalled_ + 1, history_.size()), echo);
+    } else {
+        if (key.front() == control('G')) recall(history_.size(), echo);
+        setPrompt(std::exchange(search_, std::nullopt)->prompt, echo);
+    }
+    return search_.has_value();
+}
+
+// Shows the newest entry below `before` that has what is sought.
+void LineEditor::search(std::size_t before, std::string& echo) {
+    const std::string& sought = search_->sought;
+    while (before > 0 && history_[before - 1].find(sought) == std::string::npos) --before;
+    if (before > 0 && !sought.empty()) recall(before - 1, echo);
+
+    const bool fails = before == 0 && !sought.empty();
+    setPrompt((fails ? "(failed reverse-i-search)`" : "(reverse-i-search)`") + sought + "': ",
+              echo);
+}
+
+void LineEditor::setPrompt(std::string prompt, std::string& echo) {
+    echo += cursorMove(cellOf(cursor_) / columns_, 0, 'A', 'B') + "\r\x1b[J" + prompt;
+    prompt_ = std::move(prompt);
+    drawFrom(0, echo);
 }
 
 void LineEditor::completeWord(const Complete& complete, std::string& echo) {
@@ -182,6 +221,8 @@ void LineEditor::completeWord(const Complete& complete, std::string& echo) {
 std::string LineEditor::show(std::string_view printed) {
     std::string shown;
     if (printed.empty()) return shown;
+    if (search_) setPrompt(std::exchange(search_, std::nullopt)->prompt, shown);
+
     const std::size_t place = cursor_;
     moveTo(0, shown);
     if (!line_.empty()) shown += "\x1b[J";

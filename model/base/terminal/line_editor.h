@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -40,6 +41,10 @@ private:
     void pressEscaped(std::string_view sequence, std::string& echo);
     void send(Typed::Sends what, std::string_view mark, Typed& typed);
     void recall(std::size_t entry, std::string& echo);
+    // Returns false for a key that ends the search, and then has its usual meaning.
+    bool pressInSearch(const std::string& key, std::string& echo);
+    void search(std::size_t before, std::string& echo);
+    void setPrompt(std::string prompt, std::string& echo);
     void completeWord(const Complete& complete, std::string& echo);
     void replace(std::size_t from, std::size_t to, std::string_view text, std::string& echo);
     void moveTo(std::size_t place, std::string& echo);
@@ -60,6 +65,11 @@ private:
     std::vector<std::string> history_;
     std::size_t recalled_ = 0; // Equals history_.size() while a new line is typed.
     std::string fresh_;
+    // Ctrl+R puts its own prompt in the place of the command's.
+    struct Search {
+        std::string sought, prompt;
+    };
+    std::optional<Search> search_;
 };
 
 } // namespace maqueta::base

@@ -94,6 +94,7 @@ void runtimeFields(SavedIo io, node::Runtime& runtime) {
     io.field("podCidr", records.podCidr);
     io.field("nextIp", records.nextIp);
     io.field("boots", records.boots);
+    if (io.has("stopped", records.isStopped)) io.field("stopped", records.isStopped);
     io.field("nextId", records.nextId, 1);
     io["images"].list(records.images, [](SavedIo row, node::StoredImage& image) {
         row.field(0, image.name);

@@ -15,6 +15,7 @@ namespace {
 
 // Only the end of a log is saved, so that a document stays small.
 constexpr shell::Log::Offset savedLogBytes = 16 << 10;
+constexpr std::int64_t largestDisk = INT64_MAX / shell::limits::treeFiles;
 // In the order of FileType and of Channel.
 constexpr std::array<std::string_view, 5> fileTypeNames{"file", "folder", "link", "device",
                                                         "removed"};
@@ -28,25 +29,30 @@ void pathContent(SavedIo io, std::string& path) {
 }
 
 void treeFields(SavedIo io, shell::Tree& tree) {
-    io["files"].entries<std::string, shell::File>(tree.files(),
-                                                  [&](SavedIo row, auto& path, auto& file) {
-                                                      pathContent(row[0], path);
-                                                      row[1].named(file.type, fileTypeNames);
-                                                      row.field(2, file.mode);
-                                                      row.field(3, file.uid);
-                                                      row.field(4, file.gid);
-                                                      row.field(5, file.modified.ns);
-                                                      std::string content(file.content.read());
-                                                      row[6].content(content);
-                                                      if (!row.reads()) return;
-                                                      upgradeSnapshot(content);
-                                                      shell::File read = file;
-                                                      read.content = shell::Bytes(content);
-                                                      row.expect(tree.put(path, std::move(read)));
-                                                  });
+    io["files"].entries<std::string, shell::File>(
+        tree.files(), [&](SavedIo row, auto& path, auto& file) {
+            pathContent(row[0], path);
+            row[1].named(file.type, fileTypeNames);
+            row.field(2, file.mode);
+            row.field(3, file.uid);
+            row.field(4, file.gid);
+            row.field(5, file.modified.ns);
+            std::string content(file.content.read());
+            row[6].content(content);
+            if (row.reads() ? row.has(7) : file.allocated > 0)
+                row.field(7, file.allocated, 0, largestDisk);
+            if (!row.reads()) return;
+            upgradeSnapshot(content);
+            shell::File read = file;
+            read.content = shell::Bytes(content);
+            row.expect(tree.put(path, std::move(read)));
+        });
     std::int64_t capacity = tree.capacity();
     io.field("capacity", capacity, 0);
     tree.setCapacity(capacity);
+    std::int64_t disk = tree.diskBytes();
+    if (io.has("disk", disk > 0)) io.field("disk", disk, 0);
+    tree.setDiskBytes(disk);
 }
 
 void logFields(SavedIo io, shell::Log& log) {

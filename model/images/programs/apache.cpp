@@ -1,4 +1,5 @@
 // Apache httpd, alone and with a PHP application whose pages are not simulated.
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "images/catalogue.h"
 #include "images/programs/programs.h"
@@ -38,10 +39,11 @@ private:
             return Next::exit(0);
         }
         if (name == "httpd" && options.value("D") != "FOREGROUND")
-            return Next::exit(system.unknown("httpd in the background"));
+            return Next::exit(system.unknown(MAQUETA_TEXT("Remarks", "httpd in the background")));
         if (hasPhp_ ? bool(system.files().stat("/etc/apache2"))
                     : system.files().read(apacheConfigPath).value != apacheConfig)
-            return Next::exit(system.unknown("this configuration of Apache"));
+            return Next::exit(
+                system.unknown(MAQUETA_TEXT("Remarks", "this configuration of Apache")));
         if (system.files().stat("/usr/local/apache2/logs")) {
             const shell::Errno why =
                 system.files().write("/usr/local/apache2/logs/httpd.pid", "1\n");

@@ -1,4 +1,5 @@
 // Databases that start, listen and stop as the real ones do, but understand no query.
+#include "base/sentence.h"
 #include "images/catalogue.h"
 #include "images/programs/programs.h"
 #include "images/programs/server.h"
@@ -183,7 +184,8 @@ private:
                 return Next::exit(0);
             }
             if (mayBeToldOtherwise(system))
-                return Next::exit(system.unknown("this configuration of " + args[0]));
+                return Next::exit(
+                    system.unknown(MAQUETA_TEXT("Remarks", "this configuration of ") + args[0]));
             if (engine_ == &mongo && !isSetUp(system, mongo, dataFolder(system, mongo, args)))
                 if (const int status = setUp(system, mongo, dataFolder(system, mongo, args)))
                     return Next::exit(status);
@@ -254,7 +256,8 @@ public:
             if (!options_) return Next::exit(options_.status);
             if (options_.operands != (ofPostgres ? Words{} : Words{"ping"}) ||
                 options_.value("d").find('=') != std::string::npos)
-                return Next::exit(system.unknown("these arguments of " + system.args()[0]));
+                return Next::exit(system.unknown(MAQUETA_TEXT("Remarks", "these arguments of ") +
+                                                 system.args()[0]));
             const shell::Environment& variables = system.environment();
             host_ = options_.value("h", variables.value(ofPostgres ? "PGHOST" : "MYSQL_HOST"));
             port_ = shell::portNumber(

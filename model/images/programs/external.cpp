@@ -1,5 +1,6 @@
-// kubectl and the editors on a machine: they pass their input to the window, and print what comes
-// back (shell/process/external_command.h).
+// kubectl, helm and the editors on a machine: they pass their input to the window, and print what
+// comes back (shell/process/external_command.h).
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "images/programs/programs.h"
 
@@ -72,7 +73,8 @@ private:
         if (input.waits()) return Next::wait();
         system.holds(command.input.append(input.bytes).size());
         if (command.input.size() > shell::limits::textBytes)
-            return Next::exit(system.unknown("more than 20 MiB of input for kubectl"));
+            return Next::exit(
+                system.unknown(MAQUETA_TEXT("Remarks", "more than 20 MiB of input for kubectl")));
         if (input.ended && tty_) command.input += '\x04';
         command.inputEnded = input.ended && !tty_;
         return input.ended ? Next::wait() : Next::go();
@@ -93,6 +95,11 @@ bool hasSwitch(std::string_view word, char letter, std::string_view name) {
 
 int runKubectl(System& system) {
     if (!system.inWindow()) return system.unknown("kubectl");
+    if (shell::wordsFrom(system.args(), 1) == shell::Words{"completion", "bash"}) {
+        system.out("# " + base::remark(MAQUETA_TEXT("Remarks", "Tab completes kubectl already.")));
+        return 0;
+    }
+
     // Otherwise it must leave the input alone, which may be the next lines of a script.
     bool reads = false, tty = false;
     for (const std::string& word : system.args()) {
@@ -104,6 +111,16 @@ int runKubectl(System& system) {
     }
     system.external().inputEnded = !reads;
     system.external().wantsTty = reads && tty && system.isTerminal(0);
+    return system.continueAs(std::make_unique<External>());
+}
+
+int runHelm(System& system) {
+    if (!system.inWindow()) return system.unknown("helm");
+    if (shell::wordsFrom(system.args(), 1) == shell::Words{"completion", "bash"}) return 0;
+
+    system.external().args.front() = "helm";
+    system.external().inputEnded = std::ranges::none_of(
+        system.args(), [](const std::string& word) { return word == "-" || word.ends_with("=-"); });
     return system.continueAs(std::make_unique<External>());
 }
 
@@ -145,7 +162,9 @@ int runEditor(System& system) {
     const Errno why = folder ? system.files().read(path, 0, 1).error : folder.error;
     if (!folder || (why != Errno::None && why != Errno::NoEntry))
         return system.fail(withReason(files.front(), why));
-    system.err("[model] " + path + " is open under Files. Close it there to go on.\n");
+    system.err(
+        base::remark(MAQUETA_TEXT("Remarks", "{path} is open in a tab. Close it there to go on."),
+                     {{"path", path}}));
     system.external().args = {"vi", path};
     system.external().inputEnded = true;
     return system.continueAs(std::make_unique<External>());
@@ -154,7 +173,8 @@ int runEditor(System& system) {
 } // namespace
 
 std::vector<shell::Applet> externalPrograms() {
-    return {{"kubectl", runKubectl}, {"minikube", runMinikube}, {"vi", runEditor}};
+    return {
+        {"kubectl", runKubectl}, {"helm", runHelm}, {"minikube", runMinikube}, {"vi", runEditor}};
 }
 
 } // namespace maqueta::images

@@ -1,6 +1,7 @@
 // Programs that are not servers: hello-world, pause and kube-webhook-certgen.
 #include "base/bytes/base64.h"
 #include "base/json.h"
+#include "base/sentence.h"
 #include "images/programs/programs.h"
 #include "images/programs/server.h"
 
@@ -25,7 +26,8 @@ public:
                 "patch-mutating? patch-validating? patch-failure-policy: log-level: log-format:");
             if (!flags_) return Next::exit(flags_.status);
             if (flags_.operands != Words{"create"} && flags_.operands != Words{"patch"})
-                return Next::exit(system.unknown("this command of kube-webhook-certgen"));
+                return Next::exit(system.unknown(
+                    MAQUETA_TEXT("Remarks", "this command of kube-webhook-certgen")));
             ask(system, {.target = secrets() + '/' + flags_.value("secret-name")});
         }
         if (!hasEnded(system, *call_)) return call_->wait();

@@ -1,4 +1,5 @@
 // The model has no interpreter for perl, python or node. It knows the few lines that courses use.
+#include "base/sentence.h"
 #include "images/programs/programs.h"
 #include "images/programs/site.h"
 #include "images/words.h"
@@ -16,7 +17,8 @@ public:
             if (input.waits()) return Next::wait();
             if (input.bytes.empty()) return Next::exit(0);
         }
-        return Next::exit(system.unknown("the language of " + system.args()[0]));
+        return Next::exit(
+            system.unknown(MAQUETA_TEXT("Remarks", "the language of ") + system.args()[0]));
     }
 };
 
@@ -112,7 +114,8 @@ private:
         if (!options) return Next::exit(options.status);
         const auto port =
             shell::portNumber(options.operands.empty() ? "8000" : options.operands[0]);
-        if (!port) return Next::exit(system.unknown("this port of http.server"));
+        if (!port)
+            return Next::exit(system.unknown(MAQUETA_TEXT("Remarks", "this port of http.server")));
         ports_ = {{*port, isListed(options.value("b"), "127.0.0.1 localhost ::1")}};
         folder_ = shell::absolutePath(system.workingDir(), options.value("d", "."));
         // Python holds back what it prints unless somebody is watching.

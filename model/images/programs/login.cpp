@@ -1,5 +1,6 @@
 // ssh, sudo and su on a machine, where everybody is root. ssh needs no second session: its process
 // goes on with the other machine's files and address, so pipes and Ctrl+C work through it.
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "images/catalogue.h"
 #include "images/programs/programs.h"
@@ -25,16 +26,16 @@ public:
         const auto result = system.result(ticket_);
         if (!result) return shell::Next::wait();
         if (result->fate == Fate::NoSuchName)
-            return shell::Next::exit(
-                system.fail("Could not resolve hostname " + host_ +
-                                ": Name or service not known\n[model] The machines have the names "
-                                "that the diagram shows.",
-                            failed));
+            return shell::Next::exit(system.fail(
+                "Could not resolve hostname " + host_ +
+                    ": Name or service not known\n[model] " MAQUETA_TEXT(
+                        "Remarks", "The machines have the names that the diagram shows."),
+                failed));
         if (result->fate != Fate::Answered)
             return shell::Next::exit(
                 system.fail("connect to host " + host_ + " port 22: No route to host", failed));
         system.logIn({result->name, result->bytes, result->address});
-        shell::Environment fresh = machineImage().environment;
+        shell::Environment fresh = system.withMachineVariables(machineImage().environment);
         fresh.set("HOSTNAME", result->name);
         fresh.set("TERM", "xterm");
         const shell::Errno why = system.exec(shellFor(line_), std::move(fresh));

@@ -1,4 +1,5 @@
 // The nginx process: its options, startup, signals and the files of its image.
+#include "base/sentence.h"
 #include "images/programs/nginx_request.h"
 #include "images/programs/programs.h"
 #include "images/roots.h"
@@ -135,7 +136,7 @@ private:
             if (!hasEnded(system, *lookUp_)) return lookUp_->wait();
             if (lookUp_->result.fate != shell::DialResult::Fate::NoSuchName) continue;
             if (base::contains(host, '.') && !base::contains(host, ".svc"))
-                return Next::exit(system.unknown("the host " + host));
+                return Next::exit(system.unknown(MAQUETA_TEXT("Remarks", "the host ") + host));
             return Next::exit(die(system, "host not found in upstream \"" + host + '"'));
         }
         return std::nullopt;
@@ -272,7 +273,7 @@ int enterNginx(System& system) {
     const Words command = shell::wordsFrom(system.args(), 1);
     if (!command.empty() && isListed(command[0], "nginx nginx-debug") && isAtLeast(system, 1, 18)) {
         if (!system.files().list("/docker-entrypoint.d").value.empty())
-            return system.unknown("the scripts in /docker-entrypoint.d");
+            return system.unknown(MAQUETA_TEXT("Remarks", "the scripts in /docker-entrypoint.d"));
         const auto tell = [&](const std::string& what) {
             if (system.environment().value("NGINX_ENTRYPOINT_QUIET_LOGS").empty())
                 system.out("/docker-entrypoint.sh: " + what + '\n');

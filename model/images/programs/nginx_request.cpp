@@ -1,5 +1,6 @@
 #include "images/programs/nginx_request.h"
 
+#include "base/sentence.h"
 #include "images/programs/site.h"
 #include "images/repository.h"
 #include "images/words.h"
@@ -282,7 +283,8 @@ std::string NginxRequest::requestFor(const Address& target) const {
 http::Response NginxRequest::proxied(const Directive& proxyPass) {
     using Fate = shell::DialResult::Fate;
     if (proxyPass_ && proxyPass_->args != proxyPass.args)
-        system_.unknown("an error page of nginx behind a second proxy_pass");
+        system_.unknown(
+            MAQUETA_TEXT("Remarks", "an error page of nginx behind a second proxy_pass"));
     proxyPass_ = &proxyPass;
     const Address target = targetOf(proxyPass);
     if (std::optional<http::Response> response = http::readResponse(attempt_.result.bytes)) {

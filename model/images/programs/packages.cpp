@@ -1,4 +1,5 @@
 // Package managers. They install the simulated tools without a download.
+#include "base/sentence.h"
 #include "images/programs/programs.h"
 #include "images/words.h"
 #include "shell/applets/table.h"
@@ -50,7 +51,7 @@ int managePackages(shell::System& system) {
             return aptFailed;
         }
         const std::optional<std::string_view> programs = programsOfPackage(package);
-        if (!programs) return system.unknown("the package " + package);
+        if (!programs) return system.unknown(MAQUETA_TEXT("Remarks", "the package ") + package);
         for (const std::string_view program : wordsOf(*programs)) {
             const std::string path = shell::pathIn("/usr/bin", program);
             if (files.stat(path)) continue;
@@ -59,7 +60,8 @@ int managePackages(shell::System& system) {
                 return system.fail(withReason(path, why));
             files.setMode(path, 0755);
         }
-        system.out("[model] The package " + package + " is installed.\n");
+        system.out(base::remark(MAQUETA_TEXT("Remarks", "The package {name} is installed."),
+                                {{"name", package}}));
     }
     return 0;
 }

@@ -1,4 +1,5 @@
 // redis-server and redis-cli, with the RESP protocol and the commands for strings.
+#include "base/sentence.h"
 #include "base/terminal/shell_words.h"
 #include "images/programs/programs.h"
 #include "images/programs/server.h"
@@ -83,7 +84,8 @@ class RedisServer final : public Cloned<RedisServer> {
                     one.first,
                     "replicaof slaveof sentinel include loadmodule aclfile user tls-port help");
             }))
-            return Next::exit(system.unknown("this configuration of redis-server"));
+            return Next::exit(
+                system.unknown(MAQUETA_TEXT("Remarks", "this configuration of redis-server")));
         ports_ = {{*port, isListed(setting("bind"), "127.0.0.1 localhost")}};
         const std::string saved = system.files().read(dataFile(), 0, 2 * mostRedisBytes).value;
         std::string_view rest = saved;
@@ -289,7 +291,9 @@ public:
             system.err("Could not connect to Redis at " + place() + ": " +
                        std::string(shell::errorText(result.fate)) + '\n');
         else if (reply.starts_with("HTTP/"))
-            return Next::exit(system.unknown("what the server at " + place() + " answers"));
+            return Next::exit(system.unknown(
+                base::fill(MAQUETA_TEXT("Remarks", "what the server at {place} answers"),
+                           {{"place", place()}})));
         if (sentPassword_ && takeRedisLine(reply).starts_with('-')) system.err("AUTH failed\n");
         system.out(shownReply(reply, system.isTerminal(1) && !options_.has("raw")));
         return options_.operands.empty() ? prompt(system) : Next::exit(answered ? 0 : 1);
@@ -324,7 +328,8 @@ private:
 
     Next send(System& system, const Words& words) {
         if (!isRedisCommand(words)) {
-            const int status = system.unknown("this form of the command " + words[0] + " of Redis");
+            const int status = system.unknown(MAQUETA_TEXT("Remarks", "this form of the command ") +
+                                              words[0] + " of Redis");
             return options_.operands.empty() ? prompt(system) : Next::exit(status);
         }
         const bool logsIn = base::upperCase(words[0]) == "AUTH";

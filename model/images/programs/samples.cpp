@@ -1,4 +1,5 @@
 // Small servers from tutorials and tests. Each is a table row that defines its responses.
+#include "base/sentence.h"
 #include "images/catalogue.h"
 #include "images/programs/programs.h"
 #include "images/programs/site.h"
@@ -233,7 +234,8 @@ private:
         if (!flags_) return Next::exit(flags_.status);
         if (sample_->script.empty() ? !flags_.operands.empty()
                                     : flags_.operands != Words{std::string(sample_->script)})
-            return Next::exit(system.unknown("these arguments of " + system.args()[0]));
+            return Next::exit(
+                system.unknown(MAQUETA_TEXT("Remarks", "these arguments of ") + system.args()[0]));
         const std::string address =
             flags_.value("port", system.environment().value(sample_->portVariable));
         ports_ = {

@@ -1,5 +1,6 @@
 // The two programs called stress. Their CPU and memory use is only simulated.
 #include "base/quantity.h"
+#include "base/sentence.h"
 #include "images/programs/programs.h"
 #include "images/programs/server.h"
 #include "images/words.h"
@@ -37,7 +38,7 @@ private:
         const auto bytes = shell::tools::sizeInBytes(size);
         const auto timeout = shell::lengthOfTime(options.value("t", "infinity"));
         if (!bytes || !timeout || !options.operands.empty() || cpu + io + vm + disk == 0)
-            return Next::exit(system.unknown("these arguments of stress"));
+            return Next::exit(system.unknown(MAQUETA_TEXT("Remarks", "these arguments of stress")));
         quiet_ = options.has("q");
         inform(system, "dispatching hogs: " + std::to_string(cpu) + " cpu, " + std::to_string(io) +
                            " io, " + std::to_string(vm) + " vm, " + std::to_string(disk) + " hdd");
@@ -98,7 +99,7 @@ private:
         const auto length =
             shell::lengthOfTime(inMillis ? pause.substr(0, pause.size() - 2) : pause);
         if (!totalBytes || !pieceBytes || !length)
-            return system.unknown("these arguments of stress");
+            return system.unknown(MAQUETA_TEXT("Remarks", "these arguments of stress"));
         total_ = std::clamp<std::int64_t>(totalBytes->value(), 0, mostHogBytes);
         piece_ = std::clamp<std::int64_t>(pieceBytes->value(), 1, mostHogBytes);
         pause_ = std::max(*length / (inMillis ? 1000 : 1), sim::microseconds(1));

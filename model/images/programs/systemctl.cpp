@@ -1,6 +1,7 @@
-// systemctl for the services of a machine: the kubelet, or an external etcd. crictl, journalctl
+// systemctl for the kubelet, containerd or an external etcd. crictl, journalctl
 // and ps print what machines/containers/machine_reports.h answers.
 #include "base/json.h"
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "images/programs/programs.h"
 #include "shell/applets/options.h"
@@ -21,8 +22,11 @@ public:
         constexpr int notActive = 3;
         const auto result = system.result(ticket_);
         if (!result) return shell::Next::wait();
-        const std::string& state = result->bytes;
-        if (state.empty()) return shell::Next::exit(system.unknown("the service " + unit_));
+        const auto [line, details] = base::cut(result->bytes, '\n');
+        const std::string state(line);
+        if (state.empty())
+            return shell::Next::exit(
+                system.unknown(MAQUETA_TEXT("Remarks", "the service ") + unit_));
         const bool active = state.starts_with("active ");
         if (verb_ == "is-enabled" && !quiet_) system.out("enabled\n");
         if (verb_ == "is-active" && !quiet_) system.out(state.substr(0, state.find(' ')) + '\n');
@@ -30,6 +34,7 @@ public:
             system.out((active ? "● " : "○ ") + unit_ +
                        ".service\n     Loaded: loaded (/usr/lib/systemd/system/" + unit_ +
                        ".service; enabled; preset: enabled)\n     Active: " + state + '\n');
+        system.out(details);
         return shell::Next::exit(active || !base::isListed(verb_, "status is-active") ? 0
                                                                                       : notActive);
     }
@@ -44,10 +49,11 @@ int runSystemctl(shell::System& system) {
     const shell::Options options(system, "q|quiet no-pager l|full now");
     if (!options) return options.status;
     shell::Words words = options.operands;
-    if (words == shell::Words{"daemon-reload"}) return 0;
+    if (words == shell::Words{"daemon-reload"}) words.emplace_back();
     if (system.name() == "service") std::ranges::reverse(words);
     if (words.size() != 2 ||
-        !base::isListed(words[0], "status is-active is-enabled enable start stop restart"))
+        !base::isListed(words[0],
+                        "status cat is-active is-enabled enable start stop restart daemon-reload"))
         return system.unknown(base::joined(system.args(), " "));
     if (words[0] == "enable" && options.has("now")) words[0] = "start";
     return system.continueAs(std::make_unique<Systemctl>(
@@ -76,7 +82,8 @@ private:
 int report(shell::System& system, const shell::Options& options, base::Json request) {
     request["last"] = shell::wholeNumber(options.value("n")).value_or(-1);
     if (options.has("f") && request["of"] != "rm")
-        system.err("[model] -f shows what there is now, and does not follow.\n");
+        system.err(base::remark(
+            MAQUETA_TEXT("Remarks", "-f shows what there is now, and does not follow.")));
     return system.continueAs(std::make_unique<Report>(system, request));
 }
 
@@ -87,7 +94,8 @@ int runCrictl(shell::System& system) {
     const shell::Words& words = options.operands;
     if (words != shell::Words{"ps"} &&
         (words.size() != 2 || !base::isListed(words[0], "logs stop rm")))
-        return system.fail("[model] These are simulated: ps, and logs, stop and rm with one ID.");
+        return system.fail("[model] " MAQUETA_TEXT(
+            "Remarks", "These are simulated: ps, and logs, stop and rm with one ID."));
     return report(system, options,
                   {{"of", words[0]},
                    {"id", words.back()},
@@ -98,10 +106,11 @@ int runCrictl(shell::System& system) {
 }
 
 int runJournalctl(shell::System& system) {
-    const shell::Options options(system, "u|unit: n|lines: f|follow e x b l no-pager");
+    const shell::Options options(system, "u|unit: n|lines: f|follow e x b l no-pager S|since:");
     if (!options) return options.status;
-    if (!base::isListed(options.value("u"), "kubelet kubelet.service"))
-        return system.fail("[model] Only `journalctl -u kubelet` is simulated.");
+    if (!base::isListed(options.value("u", "kubelet"), "kubelet kubelet.service"))
+        return system.fail(
+            "[model] " MAQUETA_TEXT("Remarks", "Only `journalctl -u kubelet` is simulated."));
     return report(system, options, {{"of", "kubelet"}});
 }
 

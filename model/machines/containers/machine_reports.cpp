@@ -4,8 +4,11 @@
 #include "api/kinds/pod_rest.h"
 #include "api/printing/print.h"
 #include "api/view/cluster_view.h"
+#include "base/sentence.h"
+#include "base/strings.h"
 #include "machines/parts.h"
 #include "machines/static_pods/manifests.h"
+#include "node/machine_files.h"
 #include "node/pod/status.h"
 
 #include <re2/re2.h>
@@ -85,7 +88,8 @@ std::string containerLog(const node::Runtime& runtime, const ListedRun& one) {
     const shell::ContainerState* state =
         sandbox ? sandbox->container(one.container->name) : nullptr;
     if (!state || !one.run->read)
-        return "[model] The model does not run this container's program, so it has no log.\n";
+        return base::remark(MAQUETA_TEXT(
+            "Remarks", "The model does not run this container's program, so it has no log."));
     return (one.isCurrent() ? sandbox->session(one.container->name)->output : state->previous)
         .text();
 }
@@ -104,13 +108,14 @@ void stopContainer(Step& step, network::MachineId machine, const ListedRun& one)
 std::string processList(Step& step, network::MachineId machine) {
     const Machines& w = step.machines();
     std::vector<shell::Words> rows{{"USER", "PID", "COMMAND"}, {"root", "1", "/sbin/init"}};
+    if (w.machine(machine).spec.isNode() && !w.runtime(machine).isStopped())
+        rows.push_back({"root", "900", "/usr/bin/containerd"});
     for (const network::ProcessId id : w.machine(machine).processes) {
         const Process& process = w.process(id);
         if (!process.running || process.kind == ProcessKind::Client) continue;
         std::string command(text(process.kind));
-        if (process.kind == ProcessKind::Kubelet)
-            command = "/usr/bin/kubelet --kubeconfig=/etc/kubernetes/kubelet.conf "
-                      "--config=/var/lib/kubelet/config.yaml";
+        if (process.kind == ProcessKind::Kubelet && w.kubeletServiceOf(machine))
+            command = w.kubeletServiceOf(machine)->command;
         if (const Manifest* manifest = step.staticPods().manifestOf(id))
             command = base::joined(api::readRest(manifest->pod->spec->containers.front()).command,
                                    " ", &base::Text::view);
@@ -134,11 +139,14 @@ std::string kubeletJournal(Step& step, network::MachineId machine) {
             lines.emplace(event->lastTimestamp, "kubelet: " + event->type + ' ' + event->reason +
                                                     ' ' + event->involvedObject.name + ": " +
                                                     event->message);
-    std::string text =
-        "[model] This journal has the kubelet's start, its events and its present problems.\n";
+    std::string text = base::remark(MAQUETA_TEXT(
+        "Remarks", "This journal has the kubelet's start, its events and its present problems."));
     for (const auto& [at, line] : lines)
         text += sim::rfc3339(at).append(" ").append(name).append(" ").append(line) + '\n';
     const std::string now = sim::rfc3339(w.localTime(machine)) + ' ' + name;
+    const std::string trouble = troubleOfKubelet(w, id);
+    for (const std::string_view line : base::wordsOf(trouble, "\n"))
+        text.append(now).append(" ").append(line) += '\n';
     if (!kubelet.running)
         return text + now + " systemd[1]: kubelet.service " +
                (kubelet.wanted ? "has failed, and is started again.\n" : "is stopped.\n");
@@ -156,13 +164,44 @@ std::string lastLines(const std::string& text, std::int64_t count) {
 
 } // namespace
 
+std::string troubleOfKubelet(const Machines& w, network::ProcessId id) {
+    if (const StartError* error = w.startErrorOf(id); error && w.process(id).wanted) {
+        const bool hasRun = error->stage != StartError::Stage::Program;
+        return (hasRun
+                    ? "kubelet: E run.go:72] \"command failed\" err=" + base::jsonText(error->line)
+                    : "systemd[1]: " + error->line) +
+               "\nsystemd[1]: kubelet.service: Main process exited, code=exited, status=" +
+               (hasRun ? "1/FAILURE\n" : "203/EXEC\n");
+    }
+    if (!w.process(id).running) return {};
+
+    const network::ProcessId server = w.apiEndpointOf(w.process(id).machine);
+    Ports ports = w.portsOf(id);
+    if (server.valid() && ports.server.empty())
+        ports.server = "https://" + w.hostOf(server).ip.text() + ':' + std::to_string(ports.dials);
+    if (server.valid() && (w.isRefusedBy(id, server) || !w.process(server).running))
+        return "kubelet: E controller.go:145] \"Failed to ensure lease exists, will retry\" err=" +
+               base::jsonText(refusalOf(ports)) + '\n';
+
+    const node::Runtime& runtime = w.runtime(w.process(id).machine);
+    if (runtime.isStopped())
+        return "kubelet: E kubelet.go:2452] \"Skipping pod synchronization\" err=\"container "
+               "runtime is down\"\n";
+    if (!runtime.lowDiskBytes()) return {};
+    return "kubelet: I eviction_manager.go:376] \"Eviction manager: attempting to reclaim\" "
+           "resourceName=\"ephemeral-storage\"\n";
+}
+
 shell::DialResult reportOf(Step& step, network::MachineId machine, const base::Json& request) {
     const auto refused = [](std::string why) {
         return shell::DialResult{.fate = shell::DialResult::Fate::Refused, .bytes = std::move(why)};
     };
     if (request["of"] == "processes") return {.bytes = processList(step, machine)};
     if (!step.machines().machine(machine).spec.isNode())
-        return refused("this computer is no node\n[model] Go to one first: ssh NODE");
+        return refused("this computer is no node\n[model] " MAQUETA_TEXT(
+            "Remarks", "Go to one first: ssh NODE"));
+    if (request["of"] != "kubelet" && step.machines().runtime(machine).isStopped())
+        return refused(runtimeRefusal(node::runtimeEndpoint));
     if (request["of"] == "ps") return {.bytes = containerList(step, machine, request)};
     if (request["of"] == "kubelet")
         return {.bytes = lastLines(kubeletJournal(step, machine), request["last"])};

@@ -1,5 +1,6 @@
 #include "machines/containers/machine_requests.h"
 
+#include "base/strings.h"
 #include "machines/containers/machine_reports.h"
 #include "machines/etcd/etcd_operator.h"
 #include "machines/etcd/etcd_requests.h"
@@ -9,16 +10,51 @@
 namespace maqueta::cluster {
 namespace {
 
-// Returns the state in systemd's words, or an empty text for an unknown unit.
+constexpr const char* activeState = "active (running)";
+constexpr const char* inactiveState = "inactive (dead)";
+
+std::string stateOfService(const Machines& w, network::ProcessId id) {
+    if (w.process(id).running) return activeState;
+    return w.process(id).wanted ? "activating (auto-restart) (Result: exit-code)" : inactiveState;
+}
+
+// What `systemctl status` has to say below the state.
+std::string detailsOfKubelet(const Machines& w, network::ProcessId id) {
+    const KubeletService* service = w.kubeletServiceOf(w.process(id).machine);
+    if (!service) return {};
+
+    std::string text;
+    for (const std::string_view line : base::wordsOf(service->unit, "\n"))
+        if (line.starts_with("# /") && line.ends_with(".conf"))
+            text.append("    Drop-In: ").append(line.substr(2)) += '\n';
+    if (w.process(id).running) text += "     CGroup: " + service->command + '\n';
+    return text + troubleOfKubelet(w, id);
+}
+
+std::string warningOfUnit(const Machines& w, network::MachineId machine) {
+    const KubeletService* service = w.kubeletServiceOf(machine);
+    if (!service || service->unit == kubeletUnitOf(w, machine)) return {};
+    return "Warning: The unit file, source configuration file or drop-ins of kubelet.service "
+           "changed on disk. "
+           "Run 'systemctl daemon-reload' to reload units.\n";
+}
+
+// Returns a line with the state in systemd's words, and then what else it prints. For an unknown
+// unit it returns an empty text.
 std::string controlService(Step& step, network::MachineId machine, const std::string& unit,
                            const std::string& verb) {
     const Machines& w = step.machines();
     const ProcessKind kind =
         w.machine(machine).spec.role == Role::Etcd ? ProcessKind::Etcd : ProcessKind::Kubelet;
     const network::ProcessId id = w.findProcess(machine, kind);
-    // Containers outlive a restart of containerd, so the model has nothing to do.
-    if (id.valid() && unit == "containerd" && verb != "stop") return "active (running)";
+    if (verb == "daemon-reload") return step.staticPods().reloadUnit(machine), activeState;
+    if (id.valid() && kind == ProcessKind::Kubelet && unit == "containerd") {
+        if (base::isListed(verb, "stop start restart"))
+            step.staticPods().setRuntimeStopped(machine, verb == "stop");
+        return w.runtime(machine).isStopped() ? inactiveState : activeState;
+    }
     if (!id.valid() || unit != text(kind)) return {};
+
     if (verb == "stop" && w.process(id).wanted) {
         step.reporter().maintenance(
             machine,
@@ -35,10 +71,11 @@ std::string controlService(Step& step, network::MachineId machine, const std::st
         step.supervisor().restart(id);
         step.supervisor().startProcess(id); // systemctl returns when it runs.
     }
-    const Process& p = w.process(id);
-    return p.running  ? "active (running)"
-           : p.wanted ? "activating (auto-restart) (Result: exit-code)"
-                      : "inactive (dead)";
+
+    const std::string state = stateOfService(w, id) + '\n';
+    if (kind != ProcessKind::Kubelet || verb.starts_with("is-")) return state;
+    if (verb == "cat") return state + kubeletUnitOf(w, machine);
+    return state + (verb == "status" ? detailsOfKubelet(w, id) : "") + warningOfUnit(w, machine);
 }
 
 shell::DialResult logIn(Step& step, network::MachineId from, const std::string& host) {

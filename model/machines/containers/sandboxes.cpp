@@ -1,13 +1,19 @@
 #include "machines/parts.h"
 
+#include "base/sentence.h"
 #include "machines/containers/machine_requests.h"
 #include "node/inside/volume_names.h"
 
 namespace maqueta::cluster {
 
 shell::Host Sandboxes::hostOn(network::MachineId machine) {
-    return {now(),        w_.localTime(machine), own_.volumes,
-            &own_.budget, &own_.contents,        w_.configuration().version().release().etcd};
+    return {now(),
+            w_.localTime(machine),
+            own_.volumes,
+            &own_.budget,
+            &own_.contents,
+            w_.configuration().version().release().etcd,
+            &w_.machineVariables()};
 }
 
 node::Inside& Sandboxes::insideAt(SandboxPlace place) {
@@ -66,7 +72,7 @@ void Sandboxes::warnOfFiles(SandboxPlace place, std::string_view session,
         if (const network::MachineId id = w_.findMachine(name); id.valid()) machines.insert(id);
     for (const network::MachineId machine : machines) {
         for (const base::Sentence& warning : staticPods().notice(machine))
-            edit(place).print(session, "[model] Warning: " + warning.text() + '\n', now());
+            edit(place).print(session, base::warningRemark(warning.text()), now());
         const std::string restart = w_.machine(machine).spec.role == Role::Etcd
                                         ? "systemctl restart etcd"
                                         : "crictl stop $(crictl ps -q --name etcd)";
@@ -75,8 +81,11 @@ void Sandboxes::warnOfFiles(SandboxPlace place, std::string_view session,
         if (dataFolders().wasReplacedSince(before, member))
             edit(place).print(
                 session,
-                "[model] Warning: etcd still runs on its old data, until it starts again: " +
-                    restart + '\n',
+                base::warningRemark(base::fill(
+                    MAQUETA_TEXT(
+                        "Remarks",
+                        "etcd still runs on its old data, until it starts again: {command}"),
+                    {{"command", restart}})),
                 now());
     }
 }
@@ -170,9 +179,19 @@ base::Status Sandboxes::publish(const PublishImage& act) {
     if (!node::referenceError(act.image).empty())
         return base::refusal(
             {MAQUETA_TEXT("Refusals", "\"{image}\" cannot name an image"), {{"image", act.image}}});
-    own_.kubeletOptions.write().images.publish(act.image);
+    node::ImageTable& images = own_.kubeletOptions.write().images;
+    act.onlyOnNodes ? images.putOnNodes(act.image) : images.publish(act.image);
     tellKubeletsOfImages();
     return {};
+}
+
+void Sandboxes::buildImagesOf(const std::vector<base::Json>& manifests) {
+    node::ImageTable images = w_.kubeletOptions().images;
+    for (const base::Json& manifest : manifests) images.addRepositoriesOf(manifest);
+    if (images.ownRepositories() == w_.kubeletOptions().images.ownRepositories()) return;
+
+    own_.kubeletOptions.write().images = std::move(images);
+    tellKubeletsOfImages();
 }
 
 void Sandboxes::assumeImages(const std::vector<std::string>& images) {

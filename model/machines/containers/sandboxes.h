@@ -29,6 +29,7 @@ public:
     // Files follow their ConfigMaps and Secrets, and go with their PersistentVolume.
     void onWritten(const api::ObjectWritten& written);
     base::Status publish(const PublishImage& act);
+    void buildImagesOf(const std::vector<base::Json>& manifests); // See node::ImageTable.
     void assumeImages(const std::vector<std::string>& images);
 
     // Begins the commands of a saved machine's containers again (sandboxes_resume.cpp).
@@ -62,6 +63,8 @@ public:
 
 private:
     void tellKubeletsOfImages();
+    // Returns false when the act finds no image, or would change nothing.
+    bool setFlaw(const Misbehave& act, node::Flaw flaw);
     bool changeContainer(
         const RunningPod& pod, const std::string& container,
         const std::function<void(node::Runtime&, const base::Text&, sim::Time)>& change);

@@ -1,9 +1,11 @@
 // People run commands in containers, and type into them. Each act runs the sandbox at once, so a
 // command that waits for nothing has answered although the clock stands.
 #include "api/view/cluster_view.h"
+#include "base/sentence.h"
 #include "images/catalogue.h"
 #include "machines/containers/sessions.h"
 #include "machines/parts.h"
+#include "machines/static_pods/kubeadm_files.h"
 #include "node/machine_files.h"
 
 namespace maqueta::cluster {
@@ -23,7 +25,7 @@ std::string firstContainerOf(const Machines& world, const node::PodRecord& recor
 
 // Its context, its cluster and its user are all called so.
 void useNamesOfMinikube(shell::Tree& files) {
-    constexpr const char* path = "/root/.kube/config";
+    constexpr std::string_view path = node::ownKubeconfigPath;
     const shell::File* config = files.find(path);
     if (!config) return;
 
@@ -39,7 +41,9 @@ void useNamesOfMinikube(shell::Tree& files) {
 
 void Sandboxes::furnish(network::MachineId machine) {
     const MachineSpec& spec = w_.machine(machine).spec;
-    if (spec.role != Role::Client) node::addMachineFiles(files(machine), spec.name);
+    if (spec.role != Role::Client &&
+        node::addMachineFiles(files(machine), factsOfMachine(w_, machine)))
+        staticPods().reloadUnit(machine);
     const network::ProcessId server =
         w_.balancerProcess().valid() ? w_.balancerProcess() : w_.anyApiServer();
     if (!server.valid() || files(machine).find("/root/.kube")) return;
@@ -69,7 +73,7 @@ void Sandboxes::disconnect(network::MachineId machine) {
 
 void Sandboxes::warnInTerminals(const base::Sentence& warning) {
     for (const SandboxPlace place : shellsOnMachines())
-        edit(place).printToTerminals("[model] Warning: " + warning.text() + '\n', now());
+        edit(place).printToTerminals(base::warningRemark(warning.text()), now());
 }
 
 // This and openPod() return the container's name.
@@ -87,7 +91,8 @@ base::Result<std::string> Sandboxes::openMachine(const ExecInContainer& act) {
     own_.withShell.write().insert(machine);
     api::ObjectMeta meta;
     meta.uid = meta.name = act.pod;
-    const images::ImageConfig image = images::machineImage();
+    images::ImageConfig image = images::machineImage();
+    image.environment.add(w_.machineVariables());
     startOnMachine(machine, meta,
                    {.name = name,
                     .image = "/sbin/init",
@@ -106,7 +111,7 @@ base::Result<std::string> Sandboxes::openPod(const ExecInContainer& act) {
         return aboutPod(MAQUETA_TEXT("Refusals", "no machine runs a pod called {pod}"), act);
     const network::ProcessId process = w_.findProcess(pod.machine, ProcessKind::Kubelet);
     if (!process.valid() || !w_.process(process).running || w_.process(process).paused ||
-        !w_.plugged(pod.machine))
+        !w_.plugged(pod.machine) || w_.runtime(pod.machine).isStopped())
         return aboutPod(MAQUETA_TEXT("Refusals", "the kubelet of the pod {pod} does not answer"),
                         act);
     const base::Text uid = pod.record->uid;

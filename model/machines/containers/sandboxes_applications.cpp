@@ -10,6 +10,34 @@ namespace {
 // The loads of workloads are shared out anew at most this often.
 constexpr sim::Duration shareEvery = sim::seconds(1);
 
+// Returns nothing for trouble that ends with the container's run.
+std::optional<node::Flaw> flawOf(Misbehave::How how) {
+    switch (how) {
+    case Misbehave::How::NoImage: return node::Flaw::Missing;
+    case Misbehave::How::FailsProbes: return node::Flaw::FailsProbes;
+    case Misbehave::How::KeepsCrashing: return node::Flaw::Crashes;
+    case Misbehave::How::Well: return node::Flaw::None;
+    default: return std::nullopt;
+    }
+}
+
+void makeMisbehave(Misbehave::How how, node::Runtime& runtime, std::string_view uid,
+                   std::string_view container, sim::Time at) {
+    using enum Misbehave::How;
+    switch (how) {
+    case Silent:
+    case FailsProbes: runtime.setAnswering(uid, container, node::Answers::Never, at); break;
+    case Slow: runtime.setAnswering(uid, container, node::Answers::Late, at); break;
+    case Well: runtime.setAnswering(uid, container, node::Answers::Well, at); break;
+    case Crash:
+    case NoImage:
+    case KeepsCrashing: runtime.crash(uid, container, 1, node::ExitReason::Error, at); break;
+    case OutOfMemory:
+        runtime.crash(uid, container, node::killedExitCode, node::ExitReason::OomKilled, at);
+        break;
+    }
+}
+
 } // namespace
 
 // The pods of that name, or of that workload, that have running containers.
@@ -125,32 +153,46 @@ void Sandboxes::onLoadsDue() {
     shareLoads();
 }
 
+bool Sandboxes::setFlaw(const Misbehave& act, node::Flaw flaw) {
+    const api::ClusterView view = w_.storeRoot();
+    std::vector<const api::Pod*> pods;
+    if (!act.workload.empty())
+        for (const api::Pod* each : view.podsOf({{}, act.ns, act.workload})) pods.push_back(each);
+    else if (const auto* named = view.get<api::Pod>(act.ns, act.pod))
+        pods.push_back(named);
+
+    // During a rollout, the newest pod has the image that is meant.
+    std::ranges::stable_sort(pods, std::greater(),
+                             [](auto* pod) { return pod->meta.creationTime; });
+    for (const api::Pod* pod : pods)
+        for (const api::Container& container : pod->spec->containers) {
+            const bool isMeant = act.container.empty() || container.name == act.container;
+            if (!isMeant) continue;
+
+            const bool differs = w_.kubeletOptions().images.find(container.image).flaw != flaw;
+            if (!differs && flaw == node::Flaw::None) continue;
+
+            own_.kubeletOptions.write().images.setFlaw(container.image, flaw);
+            tellKubeletsOfImages();
+            return true;
+        }
+    return false;
+}
+
 base::Status Sandboxes::misbehave(const Misbehave& act) {
     const std::vector<RunningPod> pods = runningPods(act.ns, act.pod, act.workload);
-    if (act.pod.empty() == act.workload.empty() || pods.empty())
-        return refuseTarget(act.ns, act.pod, act.workload);
-    bool any = false;
+    if (act.pod.empty() == act.workload.empty()) return refuseTarget(act.ns, act.pod, act.workload);
+
+    const std::optional<node::Flaw> flaw = flawOf(act.how);
+    bool any = flaw && setFlaw(act, *flaw);
+    if (!any && pods.empty()) return refuseTarget(act.ns, act.pod, act.workload);
+
     for (const RunningPod& pod : pods) {
         const auto change = [&](node::Runtime& runtime, const base::Text& container, sim::Time at) {
-            using How = Misbehave::How;
-            switch (act.how) {
-            case How::Silent:
-                runtime.setAnswering(pod.uid, container, node::Answers::Never, at);
-                break;
-            case How::Slow:
-                runtime.setAnswering(pod.uid, container, node::Answers::Late, at);
-                break;
-            case How::Well:
-                runtime.setAnswering(pod.uid, container, node::Answers::Well, at);
-                break;
-            case How::Crash:
-                runtime.crash(pod.uid, container, 1, node::ExitReason::Error, at);
-                break;
-            case How::OutOfMemory:
-                runtime.crash(pod.uid, container, node::killedExitCode, node::ExitReason::OomKilled,
-                              at);
-                break;
-            }
+            const base::Text& image = runtime.find(pod.uid)->find(container)->image;
+            const bool isOfOtherImage = flaw && *flaw != node::Flaw::None &&
+                                        w_.kubeletOptions().images.find(image).flaw != *flaw;
+            if (!isOfOtherImage) makeMisbehave(act.how, runtime, pod.uid, container, at);
         };
         any = changeContainer(pod, act.container, change) || any;
     }

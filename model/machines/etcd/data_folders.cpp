@@ -1,6 +1,7 @@
 #include "machines/etcd/data_folders.h"
 
 #include "api/codec/parts.h"
+#include "base/sentence.h"
 #include "machines/etcd/member_ids.h"
 #include "machines/etcd/peer_urls.h"
 #include "machines/etcd/snapshot_bytes.h"
@@ -134,7 +135,7 @@ std::string DataFolders::open(network::ProcessId member) {
     const network::MachineId machine = w_.process(member).machine;
     const std::string path = pathOf(member);
     const auto read = [&](const char* file) {
-        return readMachineFile(w_, machine, shell::absolutePath("/", path + file));
+        return readMachineFile(w_, machine, shell::absolutePath("/", path + file)).value_or("");
     };
     const base::Json plan = planIn(path.empty() ? "" : read(logFile));
     const std::string id = api::codec::textAt(plan, "id").str();
@@ -163,8 +164,9 @@ std::string DataFolders::openOther(network::ProcessId member, const base::Json& 
     }
 
     if (database == databaseInUse)
-        return "[model] this copy of the data folder has no data. Stop etcd before you pack its "
-               "folder, or use etcdctl snapshot save";
+        return "[model] " MAQUETA_TEXT("Remarks",
+                                       "this copy of the data folder has no data. Stop etcd before "
+                                       "you pack its folder, or use etcdctl snapshot save");
 
     auto snapshot = unpackSnapshot(database, {});
     return snapshot ? found(member, plan, std::move(snapshot->content))
@@ -215,8 +217,14 @@ std::string DataFolders::found(network::ProcessId member, const base::Json& plan
     if (urls.size() == 1)
         urls = {own}; // Nobody dials the only member.
     else if (resolvedUrl(w_, api::codec::textAt(plan, "peer")) != own || !urls.contains(own))
-        return "[model] this data is that of another member. The peer URL of this one is " + own;
-    if (urls.size() > mostMembers) return "[model] a cluster has at most 16 members";
+        return "[model] " +
+               base::fill(
+                   MAQUETA_TEXT(
+                       "Remarks",
+                       "this data is that of another member. The peer URL of this one is {url}"),
+                   {{"url", own}});
+    if (urls.size() > mostMembers)
+        return "[model] " MAQUETA_TEXT("Remarks", "a cluster has at most 16 members");
     std::vector<store::MemberId> voters;
     for (const std::string& url : urls) {
         const network::ProcessId there = etcdOperator().memberAt(url);

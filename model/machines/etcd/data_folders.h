@@ -6,14 +6,15 @@
 // A restored folder holds the snapshot, and its log file has the new cluster's members.
 #pragma once
 
+#include "base/sentence.h"
 #include "machines/step.h"
 
 #include <span>
 
 namespace maqueta::cluster {
 
-inline constexpr std::string_view databaseInUse =
-    "[model] The data in use is not in this file. Use etcdctl snapshot save.\n";
+inline constexpr std::string_view databaseInUse = "[model] " MAQUETA_TEXT(
+    "Remarks", "The data in use is not in this file. Use etcdctl snapshot save.") "\n";
 
 // Stands for the machine in a database that is no snapshot. Such a file has no hash in etcd.
 inline constexpr std::string_view fromDataFolder = "a data folder";

@@ -1,4 +1,6 @@
 // What comes to the snapshot shelf: a picture of the store that a member saves, or a file.
+#include "api/codec/codec.h"
+#include "api/walk.h"
 #include "machines/etcd/snapshot_bytes.h"
 #include "machines/parts.h"
 #include "node/machine_files.h"
@@ -6,6 +8,16 @@
 namespace maqueta::cluster {
 
 // Of the machine, or of the newest leader, or of any member; invalid when it can tell nothing.
+namespace {
+
+std::vector<api::Kind> kindsWithImages() {
+    std::vector<api::Kind> kinds{api::Kind::Pod};
+    std::ranges::copy(api::workloadKinds(), std::back_inserter(kinds));
+    return kinds;
+}
+
+} // namespace
+
 network::ProcessId EtcdOperator::memberToSave(const std::string& machineName) const {
     network::ProcessId from;
     const auto rank = [&](const store::Member& m) { return std::pair(m.leads(), m.term()); };
@@ -78,6 +90,11 @@ base::Status EtcdOperator::loadSnapshot(const LoadSnapshot& act) {
         if (base::Status own = w_.accepts(*shelf, act.file); !own) return own;
     shelf->number = static_cast<std::uint32_t>(own_.shelf.size() + 1);
     shelf->file = act.file;
+    for (const api::Kind kind : kindsWithImages())
+        api::forEachObject(shelf->content.root.table, kind, {}, [&](const api::Object& object) {
+            sandboxes().buildImagesOf({api::encode(object, 0)});
+        });
+
     beat(plainBeat(BeatKind::SnapshotLoaded, "you", {},
                    "load snapshot " + std::to_string(shelf->number) + " from " + act.file +
                        ": revision " + std::to_string(shelf->content.revision),

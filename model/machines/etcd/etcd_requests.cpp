@@ -1,6 +1,7 @@
 #include "machines/etcd/etcd_requests.h"
 
 #include "base/bytes/base64.h"
+#include "base/sentence.h"
 #include "machines/etcd/etcd_keys.h"
 #include "machines/etcd/member_ids.h"
 #include "machines/etcd/peer_urls.h"
@@ -378,9 +379,13 @@ Json answerEtcdRequest(Step& step, const EtcdCaller& caller, const Json& request
         const network::ProcessId id = w.findProcess(machine, ProcessKind::Etcd);
         if (w.machine(machine).spec.role == Role::Client)
             return {
-                {"error", "no etcd runs on this computer\n[model] Go to its machine first: ssh " +
-                              w.hostOf(w.processesOf(ProcessKind::Etcd).front()).spec.name}};
-        if (!id.valid() || !w.process(id).running || base::trimmed(port, "/") != "2379")
+                {"error",
+                 "no etcd runs on this computer\n[model] " +
+                     base::fill(MAQUETA_TEXT("Remarks", "Go to its machine first: ssh {machine}"),
+                                {{"machine",
+                                  w.hostOf(w.processesOf(ProcessKind::Etcd).front()).spec.name}})}};
+        if (!id.valid() || !w.process(id).running ||
+            base::trimmed(port, "/") != std::to_string(w.portsOf(id).listens))
             silence["wait"] = "transport: Error while dialing: dial tcp " + address +
                               ": connect: connection refused";
         else if (!w.process(id).paused)

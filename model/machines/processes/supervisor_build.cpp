@@ -81,8 +81,12 @@ std::string labelOfZone(std::string_view zone) {
     return label;
 }
 
-sim::Cow<node::NodeConfig> nodeConfig(const Machine& machine, const node::Imported* imported) {
+sim::Cow<node::NodeConfig> nodeConfig(const Machines& w, network::MachineId id) {
+    const Machine& machine = w.machine(id);
+    const node::Imported* imported = w.kubeletOptions().imported.get();
     node::NodeConfig config;
+    if (const network::ProcessId server = w.apiEndpointOf(id); server.valid())
+        config.server = w.hostOf(server).ip;
     config.name = machine.spec.name;
     config.ip = machine.ip;
     config.zone = labelOfZone(machine.spec.zone);
@@ -137,8 +141,7 @@ void Supervisor::buildPart(network::ProcessId id) {
     }
     case ProcessKind::Kubelet:
         own_.kubelets.write(p.index) = sim::Cow<node::Kubelet>(
-            node::Kubelet(nodeConfig(w_.machine(p.machine), w_.kubeletOptions().imported.get()),
-                          sandboxes().sharedOptions(), rng));
+            node::Kubelet(nodeConfig(w_, p.machine), sandboxes().sharedOptions(), rng));
         break;
     case ProcessKind::LoadBalancer: {
         LoadBalancer balancer;

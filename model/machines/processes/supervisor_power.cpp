@@ -135,11 +135,14 @@ bool Supervisor::canStart(network::ProcessId id) {
         return false;
     }
     const bool etcd = w_.process(id).kind == ProcessKind::Etcd;
-    std::string error = "Error";
-    if (staticPods().startContainer(id)) {
+    std::string error;
+    if (w_.process(id).kind == ProcessKind::Kubelet ? staticPods().startKubelet(id)
+                                                    : staticPods().startContainer(id)) {
         error = etcd ? dataFolders().open(id) : "";
         if (error.empty()) return true;
         ComponentLog(step_, id).lastWords(error);
+    } else {
+        error = w_.startErrorOf(id)->cause.text();
     }
     // A member whose data is gone does not begin anew: that would forget what it had promised.
     const bool lost = etcd && w_.hostOf(id).diskLost;

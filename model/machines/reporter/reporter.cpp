@@ -144,13 +144,14 @@ void Reporter::addWay(Beat& b, network::ProcessId process) const {
         b.fields.emplace_back(field::store, w_.hostOf(member).spec.name);
 }
 
-void Reporter::maintenance(network::MachineId machine, base::Sentence what) {
+void Reporter::maintenance(network::MachineId machine, base::Sentence what, const Fields& facts) {
     Beat b;
     b.kind = BeatKind::Maintenance;
     b.machine = machine;
     b.part = w_.machine(machine).spec.name;
     what.fields.emplace_back("machine", b.part);
     b.setSentence(what);
+    b.fields.insert(b.fields.end(), facts.begin(), facts.end());
     beat(std::move(b));
 }
 

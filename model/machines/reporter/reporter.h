@@ -33,7 +33,7 @@ public:
     }
     void started(network::ProcessId id);
     // The sentence may use {machine}.
-    void maintenance(network::MachineId machine, base::Sentence what);
+    void maintenance(network::MachineId machine, base::Sentence what, const Fields& facts = {});
     // The same for what etcd refuses by itself, which is nobody's action.
     void etcdRefuses(network::MachineId machine, base::Sentence what);
     void repeatBeat(network::ProcessId self, const api::Repeat& repeat);

@@ -13,6 +13,7 @@
 #include "api/kinds/workloads/batch.h"
 #include "api/names.h"
 #include "api/system_objects.h"
+#include "api/view/workloads.h"
 #include "base/strings.h"
 #include "controllers/workload/rollout.h"
 #include "machines/reporter/scaling_fields.h"
@@ -123,6 +124,7 @@ Change podChange(const Machines& world, const api::Pod* before, const api::Pod& 
     if (!before) {
         c = {BeatKind::PodCreated, "is created", countsBeside(world.storeRoot(), now), true};
         addClaim(c.fields, world.storeRoot(), now);
+        if (api::isMirror(now)) c.fields.emplace_back(field::how, "static");
     } else if (!before->meta.terminating() && now.meta.terminating()) {
         const std::int64_t grace = now.meta.deletionGraceSeconds.value_or(0);
         c = {BeatKind::PodDeleted, "is to be deleted", {{field::grace, grace}}, true};

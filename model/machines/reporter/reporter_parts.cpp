@@ -9,6 +9,7 @@
 #include "base/overloaded.h"
 #include "base/strings.h"
 #include "machines/reporter/scaling_fields.h"
+#include "node/static_pods.h"
 
 #include <algorithm>
 
@@ -234,6 +235,7 @@ void Reporter::note(network::ProcessId self, const node::Note& note) {
             std::string_view workload = pod.name;
             for (const auto& record : w_.runtime(b.machine).pods())
                 if (record->name == pod.name && record->ns == pod.ns) workload = record->workload;
+            if (node::isHashOfFile(pod.uid)) b.fields.emplace_back(field::how, "static");
             b.fields.emplace_back(field::workload, workload);
             addWay(b, self);
         }

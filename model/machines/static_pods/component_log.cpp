@@ -1,11 +1,18 @@
 #include "machines/static_pods/component_log.h"
 
 #include "base/overloaded.h"
+#include "base/sentence.h"
+#include "base/strings.h"
 #include "machines/etcd/member_ids.h"
 #include "machines/parts.h"
 #include "machines/static_pods/manifests.h"
 
 namespace maqueta::cluster {
+
+std::string refusalOf(const Ports& client) {
+    return "Get " + base::jsonText(client.server) + ": dial tcp " +
+           base::replaced(client.server, "https://", "") + ": connect: connection refused";
+}
 
 void ComponentLog::klog(char level, std::string_view source, const std::string& message) {
     const std::string at = images::etcd::logTime(localNow(self_));
@@ -41,7 +48,8 @@ void ComponentLog::started() {
                         {"current-rev", w_.member(p).revision()}});
     if (p.kind == ProcessKind::ApiServer) {
         klog('I', "server.go:143", "Version: " + std::string(release.kubernetes));
-        return klog('I', "secure_serving.go:213", "Serving securely on [::]:6443");
+        return klog('I', "secure_serving.go:213",
+                    "Serving securely on [::]:" + std::to_string(w_.portsOf(self_).listens));
     }
     const bool schedules = p.kind == ProcessKind::Scheduler;
     klog('I', schedules ? "server.go:166" : "controllermanager.go:185",
@@ -57,7 +65,12 @@ void ComponentLog::onBeat(const Beat& beat) {
     if (!staticPods().manifestOf(self_)) return;
     const auto reason = [&] { return std::string(beat.get(field::reason)); };
     switch (beat.kind) {
-    case BeatKind::ProcessStarted: return started();
+    case BeatKind::ProcessStarted:
+        started();
+        if (!w_.portsOf(self_).server.empty() && w_.hasWrongPort(self_))
+            klog('E', "leaderelection.go:436",
+                 "error retrieving resource lock: " + refusalOf(w_.portsOf(self_)));
+        return;
     case BeatKind::LeaseTaken:
         return klog('I', "leaderelection.go:271",
                     "successfully acquired lease kube-system/" + beat.part);
@@ -75,8 +88,10 @@ void ComponentLog::onBeat(const Beat& beat) {
             return staticPods().print(
                 self_,
                 beat.get(field::again)
-                    ? "[model] panic: the fault crash-loop ends this process after each start.\n"
-                    : "[model] This process was made to crash.\n");
+                    ? base::remark(MAQUETA_TEXT(
+                          "Remarks",
+                          "panic: the fault crash-loop ends this process after each start."))
+                    : base::remark(MAQUETA_TEXT("Remarks", "This process was made to crash.")));
         return lastWords(reason());
     default: break;
     }

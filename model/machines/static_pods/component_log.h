@@ -28,4 +28,7 @@ private:
     network::ProcessId self_;
 };
 
+// What a client logs when nothing listens at the server of its kubeconfig.
+std::string refusalOf(const Ports& client);
+
 } // namespace maqueta::cluster

@@ -114,6 +114,12 @@ bool isStaticPod(const Machines& w, network::ProcessId id) {
            spec.isNode() && spec.like.empty() && w.configuration().apiServer.addOns;
 }
 
+node::MachineFacts factsOfMachine(const Machines& w, network::MachineId machine) {
+    const MachineSpec& spec = w.machine(machine).spec;
+    const network::ProcessId server = w.apiEndpointOf(machine);
+    return {spec.name, server.valid() ? w.hostOf(server).ip.text() : "", spec.diskBytes};
+}
+
 std::string kubeconfigOf(ProcessKind kind) {
     return kind == ProcessKind::Scheduler           ? "/etc/kubernetes/scheduler.conf"
            : kind == ProcessKind::ControllerManager ? "/etc/kubernetes/controller-manager.conf"

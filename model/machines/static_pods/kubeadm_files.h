@@ -2,6 +2,7 @@
 #pragma once
 
 #include "machines/machines.h"
+#include "node/machine_files.h"
 
 namespace maqueta::cluster {
 
@@ -9,6 +10,7 @@ namespace maqueta::cluster {
 bool isStaticPod(const Machines& w, network::ProcessId id);
 base::Json kubeadmManifest(const Machines& w, network::ProcessId id);
 // Empty for etcd and the API server.
+node::MachineFacts factsOfMachine(const Machines& w, network::MachineId machine);
 std::string kubeconfigOf(ProcessKind kind);
 
 inline std::string peerUrlOf(const Machine& machine) {

@@ -4,6 +4,7 @@
 #include "base/strings.h"
 #include "base/utf8.h"
 #include "machines/static_pods/kubeadm_files.h"
+#include "machines/static_pods/kubelet_service.h"
 #include "node/inside/volume_names.h"
 #include "node/machine_files.h"
 #include "node/static_pods.h"
@@ -15,35 +16,19 @@ namespace {
 
 constexpr std::size_t largestManifest = 256 << 10;
 
-std::map<std::string, std::string, std::less<>> flagsOf(const api::Pod& pod) {
-    const api::ContainerRest& rest = api::readRest(pod.spec->containers.front());
-    std::map<std::string, std::string, std::less<>> flags;
-    std::string* open = nullptr; // The flag whose value is the next word.
-    for (const auto* words : {&rest.command, &rest.args})
-        for (const std::string_view word : *words) {
-            if (word.starts_with('-')) {
-                const auto [name, value] = base::cut(word, '=');
-                open = &(flags[std::string(name)] = value);
-                if (name != word) open = nullptr;
-            } else if (open) {
-                *std::exchange(open, nullptr) = word;
-            }
-        }
-    return flags;
-}
-
 // Flags and fields by name, without those that the model reads.
 base::Json unreadPartsOf(base::Json manifest, const api::Pod& pod) {
     base::Json parts = std::move(manifest["spec"]);
     parts.update(base::Json(parts["containers"][0]));
     parts["containers"] = parts["containers"].size();
-    for (const auto& [name, value] : flagsOf(pod)) {
+    for (const CommandLine line = commandLineOf(pod); const auto& [name, value] : line.flags) {
         parts[name] = value;
         if (base::contains(value, "/pki/")) parts["certificates"][name] = hostPathOf(pod, value);
     }
     for (const char* read :
-         {"command", "args", "volumes", "volumeMounts", "--kubeconfig", "--data-dir",
-          "--initial-cluster", "--initial-cluster-state", "--initial-cluster-token"})
+         {"command", "args", "volumes", "volumeMounts", "--kubeconfig", "--secure-port",
+          "--listen-client-urls", "--data-dir", "--initial-cluster", "--initial-cluster-state",
+          "--initial-cluster-token"})
         parts.erase(read);
     return parts;
 }
@@ -59,7 +44,7 @@ std::string unreadChanges(const base::Json& manifest, const api::Pod& pod,
         for (const auto& item : side->items())
             if (now.value(item.key(), base::Json()) != before.value(item.key(), base::Json()))
                 names.insert(item.key());
-    if (missesEtcd(pod)) names.erase("--etcd-servers");
+
     return base::joined(names, ", ");
 }
 
@@ -111,7 +96,8 @@ base::Sentence addManifest(const Machines& w, const Machine& machine, const std:
 
     Manifest& added = all.emplace_back(Manifest{path, content, *pod});
     added.process = processOfStaticPod(w, machine, **pod);
-    if (!added.process.valid()) return {};
+    // What keeps it from starting is told in its log.
+    if (!added.process.valid() || !checkComponent(w, added).error.empty()) return {};
 
     const std::string unread =
         unreadChanges(documents->front().json, **pod, kubeadmManifest(w, added.process));
@@ -130,15 +116,34 @@ Manifests readManifests(const Machines& w, network::MachineId machine) {
     if (!tree) return found;
     for (const auto& [path, file] : tree->files()) {
         base::Sentence warning;
-        if (shell::folderOf(path) == node::manifestsFolder &&
+        if (shell::folderOf(path) == manifestsFolderOf(w, machine) &&
             file.type == shell::FileType::Regular && !shell::baseName(path).starts_with('.'))
             warning = addManifest(w, w.machine(machine), path.str(), file.content, found.pods);
-        else if (node::isChangedConfiguration(path, file))
-            warning = {MAQUETA_TEXT("Interventions", "the model does not read {file}"),
-                       {{"file", base::validUtf8(path)}}};
+
         if (!warning.empty()) found.warnings.emplace(path.str(), std::move(warning));
     }
+
+    const std::vector<std::string> unread =
+        checkKubelet(w, machine, kubeletUnitOf(w, machine)).unread;
+    if (!unread.empty())
+        found.warnings["kubelet"] = {
+            MAQUETA_TEXT("Interventions",
+                         "the model does not read this setting of the kubelet: {what}"),
+            {{"what", base::validUtf8(base::joined(unread, ", "))}}};
     return found;
+}
+
+std::string_view manifestsFolderOf(const Machines& w, network::MachineId machine) {
+    const KubeletService* service = w.kubeletServiceOf(machine);
+    return service ? service->manifestsFolder : node::manifestsFolder;
+}
+
+CommandLine commandLineOf(const api::Pod& pod) {
+    const api::ContainerRest& rest = api::readRest(pod.spec->containers.front());
+    std::vector<std::string> words;
+    for (const auto* part : {&rest.command, &rest.args})
+        for (const base::Text& word : *part) words.push_back(word.str());
+    return readCommandLine(words);
 }
 
 std::vector<base::Sentence> Manifests::warningsSince(const Manifests& before) const {
@@ -150,16 +155,11 @@ std::vector<base::Sentence> Manifests::warningsSince(const Manifests& before) co
 }
 
 std::string flagOf(const api::Pod& pod, std::string_view name) {
-    return flagsOf(pod)[std::string(name)];
+    return commandLineOf(pod).valueOf(name);
 }
 
 std::string dataFolderOf(const api::Pod& etcd) {
     return hostPathOf(etcd, flagOf(etcd, "--data-dir"));
-}
-
-bool missesEtcd(const api::Pod& apiServer) {
-    const std::string servers = flagOf(apiServer, "--etcd-servers");
-    return !base::isAmong("2379", base::wordsOf(servers, ":/,"));
 }
 
 std::string programOf(const api::Pod& pod) {
@@ -193,11 +193,13 @@ std::string hostPathOf(const api::Pod& pod, std::string_view path) {
     return found.size() < shell::limits::pathBytes ? found : "";
 }
 
-std::string readMachineFile(const Machines& w, network::MachineId machine, std::string_view path) {
+std::optional<std::string> readMachineFile(const Machines& w, network::MachineId machine,
+                                           std::string_view path) {
     const shell::Tree* tree =
         w.volumes().find(node::machineVolumeName(w.machine(machine).spec.name));
     const shell::File* file = tree ? tree->find(path) : nullptr;
-    return file ? file->content.read() : "";
+    if (!file || file->type == shell::FileType::Directory) return std::nullopt;
+    return file->content.read();
 }
 
 } // namespace maqueta::cluster

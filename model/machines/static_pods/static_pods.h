@@ -5,6 +5,7 @@
 // case. The kubelet runs any other manifest as a pod.
 #pragma once
 
+#include "machines/static_pods/kubelet_service.h"
 #include "machines/step.h"
 
 namespace maqueta::cluster {
@@ -19,7 +20,7 @@ public:
     std::vector<base::Sentence> notice(network::MachineId machine);
     void look(network::MachineId machine);
     void tellKubelet(network::MachineId machine);
-    // Puts back the last manifest that worked, when the process is started by an action.
+    // Puts back the last files that worked, when the process is started by an action.
     void repair(network::ProcessId id);
 
     // Whether the files keep the process from running, or will when the kubelet reads them.
@@ -33,13 +34,30 @@ public:
     void onExit(network::MachineId machine, const base::Text& uid);
     void print(network::ProcessId id, std::string_view lines);
 
+    // static_pods_kubelet.cpp
+    // Returns false when the files keep the kubelet from running.
+    bool startKubelet(network::ProcessId id);
+    void reloadUnit(network::MachineId machine); // systemctl daemon-reload
+    void setRuntimeStopped(network::MachineId machine, bool stopped);
+    // Starts containerd, and frees the disk. Returns false when both are well.
+    bool repairMachine(network::MachineId machine);
+
 private:
     void lookSoon(network::MachineId machine);
     bool works(const Manifest& manifest) const;
     void follow(network::MachineId machine);
+    void tellOfOwnPods(network::MachineId machine, const Manifests& before, const Manifests& after);
     void addFiles(network::ProcessId id, const std::string& path);
-    bool lacksProgram(const Manifest& manifest) const;
-    std::string startErrorOf(const Manifest& manifest) const; // Empty when there is none.
+    std::string usualManifestPath(network::ProcessId id) const;
+    // Returns whether the process may run.
+    bool remember(network::ProcessId id, const StartCheck& check);
+    void checkAgain(network::MachineId machine);
+
+    // static_pods_kubelet.cpp
+    std::optional<KubeletStart> checkKubeletOf(network::MachineId machine) const;
+    void repairKubelet(network::ProcessId id);
+    void measureDisk(network::MachineId machine);
+    void tellKubeletOfMachine(network::MachineId machine);
 };
 
 inline StaticPods Step::staticPods() {

@@ -27,6 +27,20 @@ network::ProcessId straightTarget(const Machines& w, const Process& client) {
     return w.findProcess(client.machine, wanted);
 }
 
+// Whether the message goes from a client to a server, at a port on which that does not listen.
+bool isAtOtherPort(const Machines& w, const Envelope& envelope) {
+    if (envelope.from.isPod() || !w.isRefusedBy(envelope.from.process(), envelope.to.process()))
+        return false;
+
+    const ProcessKind from = w.process(envelope.from.process()).kind;
+    switch (w.process(envelope.to.process()).kind) {
+    case ProcessKind::Etcd: return from == ProcessKind::ApiServer;
+    case ProcessKind::ApiServer: return envelope.origin != envelope.to;
+    case ProcessKind::LoadBalancer: return from != ProcessKind::ApiServer;
+    default: return false;
+    }
+}
+
 // Messages that nobody sends to this receiver. Every receiver handles a message or names it here,
 // so that a new one does not compile until it is decided who takes it.
 template <class... Messages>
@@ -179,7 +193,7 @@ void Carrier::deliver(Envelope&& envelope) {
     step_.setCause(envelope.seq);
     const Process& to = w_.process(envelope.to.process());
     if (!getsThrough(envelope)) return stall(envelope);
-    if (!to.running) {
+    if (!to.running || isAtOtherPort(w_, envelope)) {
         const bool answerable = !std::holds_alternative<ConnectionReset>(envelope.body) &&
                                 !std::holds_alternative<store::PeerMessage>(envelope.body);
         if (answerable)

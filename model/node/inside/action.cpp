@@ -1,6 +1,7 @@
 #include "node/inside/action.h"
 
 #include "base/hash.h"
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "base/utf8.h"
 #include "node/pod/probes.h"
@@ -17,9 +18,13 @@ using ResultKind = ActionResult::Kind;
 constexpr std::size_t mostOutputBytes = 1024;
 
 ActionResult assumedSuccess(const std::string& unknown, bool mayChange = false) {
-    return {ResultKind::Success,
-            "[model] The model does not know " + unknown + ", and assumes that it succeeds",
-            mayChange};
+    return {
+        ResultKind::Success,
+        "[model] " +
+            base::fill(MAQUETA_TEXT("Remarks",
+                                    "The model does not know {what}, and assumes that it succeeds"),
+                       {{"what", unknown}}),
+        mayChange};
 }
 
 std::string addressOf(const api::IntOrString& port, const ActionTarget& target) {

@@ -84,7 +84,8 @@ shell::Words commandOf(const api::ContainerRest& rest, const images::ImageConfig
 
 bool isRead(const api::Container& container, const KubeletOptions& options) {
     const Image& image = options.images.find(container.image);
-    return !image.runsFor && !image.imported && images::isKnown(container.image);
+    return !image.runsFor && !image.imported && image.flaw != Flaw::Crashes &&
+           images::isKnown(container.image);
 }
 
 bool lacksCommand(const api::Container& container, const KubeletOptions& options) {

@@ -174,7 +174,9 @@ shell::Mount PodVolumes::onMachine(const api::HostPath& hostPath) {
                        .subPath = belowRoot(hostPath.path),
                        .outside = true};
     if (holdsSystemFiles(mount.subPath))
-        addMachineFiles(outside_.write(mount.volume), sources_.node.name);
+        addMachineFiles(
+            outside_.write(mount.volume),
+            {sources_.node.name.str(), sources_.node.server.text(), sources_.node.storageBytes});
     const bool folder = hostPath.type.empty() || hostPath.type.view().starts_with("Directory");
     make(mount, folder ? FileType::Directory : FileType::Regular);
     if (holdsSystemFiles(mount.subPath)) sandbox_.doubt(mount.volume);

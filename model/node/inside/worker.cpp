@@ -3,6 +3,7 @@
 
 #include "api/view/cluster_view.h"
 #include "base/hash.h"
+#include "base/sentence.h"
 #include "node/inside/projection.h"
 #include "node/inside/volume_names.h"
 #include "node/inside/volumes.h"
@@ -34,7 +35,7 @@ bool updateProbeTimes(ProbeTimes& times, const ProbeFinding& finding,
 void Kubelet::onSandbox(std::string_view podUid, const shell::Effect& effect, Runtime& runtime,
                         Outbox& out) {
     Work s{runtime, out, out.now()};
-    if (std::holds_alternative<shell::effect::Used>(effect)) checkMemory(s);
+    if (std::holds_alternative<shell::effect::Used>(effect)) checkPressure(s);
     PodEntry* entry = findByUid(podUid);
     if (!entry || entry->state->stage == PodStage::Heard) return;
     InsideWorker(*this, entry->state.write(), s).hear(effect);
@@ -154,8 +155,10 @@ void Kubelet::InsideWorker::assume(const Text& name) {
     const api::Container* spec = specOf(name);
     if (spec)
         k_.podEvent(p_, spec, "Warning", "Assumed",
-                    "[model] The model does not know a part of this container's command, and "
-                    "assumes that the container does its work. Its log names that part",
+                    "[model] " MAQUETA_TEXT(
+                        "Remarks",
+                        "The model does not know a part of this container's command, and "
+                        "assumes that the container does its work. Its log names that part"),
                     s_);
     RunWork& work = workOf(name);
     for (const ProbeKind kind : allProbeKinds) work.prober.end(kind, sandbox());

@@ -3,6 +3,7 @@
 #include "api/defaulting/defaults.h"
 #include "api/names.h"
 #include "api/selectors/matching.h"
+#include "node/static_pods.h"
 
 #include <algorithm>
 
@@ -49,8 +50,11 @@ Amounts amountsOf(const api::PodSpec& spec) {
 }
 
 std::optional<Rejection> rejectionOf(const api::Pod& pod, const Amounts& asked, const Amounts& used,
-                                     const api::Node& node, bool memoryPressure, bool portsTaken) {
+                                     const api::Node& node, bool memoryPressure, bool portsTaken,
+                                     bool diskPressure) {
     const api::PodSpec& spec = *pod.spec;
+    if (diskPressure && spec.priority.value_or(0) < criticalPriority && !isFromFile(pod))
+        return Rejection{"Evicted", "The node had condition: [DiskPressure]. "};
     if (memoryPressure && !survivesPressure(spec))
         return Rejection{"Evicted", "The node had condition: [MemoryPressure]. "};
 

@@ -29,7 +29,8 @@ struct Rejection {
 
 // nullopt = admitted. `portsTaken`: another pod here has one of the host ports it wants.
 std::optional<Rejection> rejectionOf(const api::Pod& pod, const Amounts& asked, const Amounts& used,
-                                     const api::Node& node, bool memoryPressure, bool portsTaken);
+                                     const api::Node& node, bool memoryPressure, bool portsTaken,
+                                     bool diskPressure);
 // Checks the other resources that the node has, such as GPUs, beside the admitted pods.
 std::optional<Rejection> lackOfExtended(const api::PodSpec& spec,
                                         const std::vector<const api::PodSpec*>& admitted,

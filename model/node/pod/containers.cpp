@@ -3,11 +3,13 @@
 #include "node/kubelet.h"
 
 #include "api/names.h"
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "images/catalogue.h"
 #include "node/imported.h"
 #include "node/inside/worker.h"
 #include "node/pod/hooks.h"
+#include "node/pod/probes.h"
 #include "node/pod/status.h"
 #include "node/pod/usual_use.h"
 #include "node/pod/words.h"
@@ -40,8 +42,34 @@ bool tellsOfUnknownImage(const api::Pod& pod, const api::Container& container,
                          const KubeletOptions& options, Outbox& out) {
     constexpr std::size_t mostObjects = 10'000;
     const Image& image = options.images.find(container.image);
-    return !image.imported && !image.runsFor && pod.meta.ns != "kube-system" &&
-           out.objects().size() <= mostObjects && !images::isKnown(container.image);
+    return !image.imported && !image.runsFor && image.flaw == Flaw::None &&
+           pod.meta.ns != "kube-system" && out.objects().size() <= mostObjects &&
+           !images::isKnown(container.image);
+}
+
+// Docker Hub does not tell a missing repository from a private one.
+std::string pullError(std::string_view image, bool lacksRepository) {
+    const std::string full = fullImageName(image);
+    const std::string failure = "failed to pull and unpack image " + inQuotes(full) +
+                                ": failed to resolve reference " + inQuotes(full) + ": ";
+    if (!lacksRepository)
+        return "rpc error: code = NotFound desc = " + failure + full + ": not found";
+    return failure + "pull access denied, repository does not exist or may require authorization: "
+                     "server message: insufficient_scope: authorization failed";
+}
+
+std::string assumptionOf(const api::Container& container) {
+    const std::int32_t port = undeclaredProbedPort(container);
+    return "[model] " +
+           base::fill(
+               port == 0
+                   ? MAQUETA_TEXT("Remarks",
+                                  "The model does not know the image \"{image}\", and assumes that "
+                                  "it exists and that its command, hooks and probes work")
+                   : MAQUETA_TEXT("Remarks", "The model does not know the image \"{image}\", and "
+                                             "assumes that it works. It even answers the probe on "
+                                             "port {port}, which the container does not declare"),
+               {{"image", container.image.str()}, {"port", std::to_string(port)}});
 }
 
 PodName nameOf(const PodState& p) {
@@ -68,8 +96,7 @@ bool Kubelet::waitsAsInDump(PodState& p, std::size_t index) {
     const api::Container& c = containerAt(*p.object().spec, index);
     const ImportedState* importedState = importedStateOf(p.object(), c, *options_);
     if (!importedState || importedState->kind != ImportedState::Kind::Waits) return false;
-    if (base::contains(importedState->reason, "Image") &&
-        base::isAmong(Text(fullImageName(c.image)), options_->images.published()))
+    if (base::contains(importedState->reason, "Image") && options_->images.isOnNodes(c.image))
         return false;
     fail(p, index, importedState->reason, importedState->message.str());
     return true;
@@ -176,7 +203,12 @@ bool Kubelet::needImage(std::uint32_t number, PodState& p, std::size_t index, Wo
     const api::Container& c = containerAt(*p.object().spec, index);
     const bool imported = options_->images.find(c.image).imported;
     if (!imported && invalidName(p, index, s)) return true;
-    const bool present = s.runtime.hasImage(c.image) || (imported && c.imagePullPolicy == "Never");
+    if (options_->images.isOnNodes(c.image))
+        s.runtime.addImage({c.image, options_->images.find(c.image).bytes, s.now});
+    const bool isLost = options_->images.find(c.image).flaw == Flaw::Missing &&
+                        !options_->images.isOnNodes(c.image);
+    const bool present =
+        !isLost && (s.runtime.hasImage(c.image) || (imported && c.imagePullPolicy == "Never"));
     if (present && c.imagePullPolicy != "Always") {
         podEvent(p, &c, "Normal", "Pulled",
                  "Container image " + inQuotes(c.image) + " already present on machine", s);
@@ -259,11 +291,9 @@ void Kubelet::pulled(PodState& p, const PullJob& job, Work& s) {
 
 void Kubelet::pullFailed(PodState& p, const PullJob& job, Work& s) {
     const api::Container& c = containerAt(*p.object().spec, job.container);
-    const std::string full = fullImageName(job.image);
     const std::string doubt = options_->images.doubtOf(job.image);
     const std::string message =
-        "rpc error: code = NotFound desc = failed to pull and unpack image " + inQuotes(full) +
-        ": failed to resolve reference " + inQuotes(full) + ": " + full + ": not found" +
+        pullError(job.image, !doubt.empty() && !images::unofficialNameIn(job.image).empty()) +
         (doubt.empty() ? "" : ". [model] " + doubt);
     podEvent(p, &c, "Warning", "Failed",
              "Failed to pull image " + inQuotes(job.image) + ": " + message, s);
@@ -289,6 +319,7 @@ ProgramEnd Kubelet::programEnd(const api::Pod& pod, std::size_t index, sim::Time
     const api::PodSpec& spec = *pod.spec;
     const api::Container& c = containerAt(spec, index);
     const Image& image = options_->images.find(c.image);
+    if (image.flaw == Flaw::Crashes) return {.at = now + sim::seconds(1), .exitCode = 1};
     if (image.runsFor) return {.at = now + *image.runsFor, .exitCode = image.exitCode};
     if (const ImportedState* importedState = importedStateOf(pod, c, *options_);
         importedState && importedState->kind != ImportedState::Kind::Waits) {
@@ -312,6 +343,7 @@ void Kubelet::started(PodState& p, Work& s) {
     InsideWorker inside(*this, p, s);
     ContainerRecord record = recordWithUsualUse(c, *options_);
     record.memoryLimitBytes = api::limitsOf(*p.object().spec, c).value(api::names::memory);
+    if (options_->images.find(c.image).flaw == Flaw::FailsProbes) record.silence.from = s.now;
     p.restartsToResize &= ~containerBit(p.container);
     const std::optional<std::string> error = inside.start(p.container, std::move(record));
     if (!p.containers[p.container].trouble->reason.empty()) {
@@ -326,12 +358,9 @@ void Kubelet::started(PodState& p, Work& s) {
     }
     podEvent(p, &c, "Normal", "Started", "Started container " + c.name, s);
     if (isNew && tellsOfUnknownImage(p.object(), c, *options_, s.out))
-        podEvent(p, &c, "Normal", "Assumed",
-                 "[model] The model does not know the image " + inQuotes(c.image) +
-                     ", and assumes that it exists and that its command, hooks and probes work",
-                 s);
+        podEvent(p, &c, "Normal", "Assumed", assumptionOf(c), s);
     s.out.record(ContainerStarted{nameOf(p), c.name, s.runtime.find(p.uid)->find(c.name)->attempt});
-    checkMemory(s);
+    checkPressure(s);
     inside.beginPostStart(c);
 }
 

@@ -1,6 +1,7 @@
 #include "node/pod/probes.h"
 
 #include "api/kinds/pod_rest.h"
+#include "base/strings.h"
 #include "node/pod/known_status.h"
 
 #include <algorithm>
@@ -110,6 +111,26 @@ std::int32_t portOf(const api::IntOrString& port, const api::Container& containe
     for (const api::ContainerPort& declared : container.ports)
         if (!port.strVal.empty() && declared.name == port.strVal) return declared.containerPort;
     return port.intVal;
+}
+
+std::vector<std::int32_t> probedPorts(const api::Container& container) {
+    std::vector<std::int32_t> ports;
+    for (const base::JsonRef* each :
+         {&container.livenessProbe, &container.readinessProbe, &container.startupProbe}) {
+        if (!*each) continue;
+
+        const api::Probe& probe = api::readProbe(*each);
+        if (probe.httpGet) ports.push_back(portOf(probe.httpGet->port, container));
+        if (probe.tcpSocket) ports.push_back(portOf(probe.tcpSocket->port, container));
+        if (probe.grpcPort != 0) ports.push_back(probe.grpcPort);
+    }
+    return ports;
+}
+
+std::int32_t undeclaredProbedPort(const api::Container& container) {
+    for (const std::int32_t port : probedPorts(container))
+        if (!base::findBy(container.ports, &api::ContainerPort::containerPort, port)) return port;
+    return 0;
 }
 
 std::string targetOf(const api::HttpGetAction& get) {

@@ -33,6 +33,10 @@ ProbeTimes probeTimes(const api::Container& container, const Image& image, const
 bool failsIn(const base::JsonRef& probe, const Silence& silence);
 
 // Returns 0 for a name that the container does not declare.
+// The numbers of the ports that the container's probes ask.
+std::vector<std::int32_t> probedPorts(const api::Container& container);
+// Returns one of them that is not among the ports that the container declares, or else 0.
+std::int32_t undeclaredProbedPort(const api::Container& container);
 std::int32_t portOf(const api::IntOrString& port, const api::Container& container);
 std::string targetOf(const api::HttpGetAction& get);
 std::string httpFailure(const api::HttpGetAction& get, const std::string& address,

@@ -57,6 +57,8 @@ bool Kubelet::mustEnd(const PodState& p) {
 }
 
 void Kubelet::advance(std::uint32_t number, Work& s) {
+    if (s.runtime.isStopped()) return;
+
     while (PodState* p = find(number)) {
         if (p->reportAt <= s.now) reportAgain(number, *p, s);
         if (p->insideDueAt() <= s.now) InsideWorker(*this, *p, s).tend();
@@ -156,7 +158,8 @@ std::optional<Rejection> Kubelet::rejectionFor(std::uint32_t number, const PodSt
             others.push_back(&*other.state->object().spec);
     const bool portsTaken = std::ranges::any_of(
         others, [&](const api::PodSpec* other) { return hostPortsClash(*pod.spec, *other); });
-    const auto first = rejectionOf(pod, p.asks, admitted_, node, memoryPressure_, portsTaken);
+    const auto first =
+        rejectionOf(pod, p.asks, admitted_, node, memory_.holds, portsTaken, disk_.holds);
     return first ? first : lackOfExtended(*pod.spec, others, node);
 }
 

@@ -36,14 +36,11 @@ public:
         , pointer_(in.pointerOf(container.name)) {}
 
     void diagnose(Cause cause) const {
+        if (ofFlaw()) return;
+
         switch (cause) {
         case Cause::Image: return ofImage();
-        case Cause::ImagePolicy:
-            in_.blame(pointer_ + "/imagePullPolicy",
-                      {MAQUETA_TEXT("Trouble",
-                                    "Its imagePullPolicy is Never. Let the image be pulled.")});
-            return offer({MAQUETA_TEXT("Trouble", "Pull the image")}, "/imagePullPolicy",
-                         "IfNotPresent");
+        case Cause::ImagePolicy: return ofPolicy();
         case Cause::Root: return ofRoot();
         case Cause::Ends: return ofEnd();
         case Cause::InitRuns:
@@ -112,11 +109,57 @@ private:
         quote(MAQUETA_TEXT("Trouble", "The kubelet reports: {line}"), message);
     }
 
+    // Returns false unless a person has declared a flaw of its image.
+    bool ofFlaw() const {
+        if (in_.world.kubeletOptions().images.find(container_.image).flaw == node::Flaw::None)
+            return false;
+
+        in_.blame(pointer_ + "/image",
+                  {MAQUETA_TEXT("Trouble", "You have said that {image} fails. Use another image."),
+                   {{"image", container_.image.str()}}});
+        in_.offer({MAQUETA_TEXT("Trouble", "It works again")},
+                  Misbehave{.ns = pod_.meta.ns.str(),
+                            .pod = pod_.meta.name.str(),
+                            .workload = {},
+                            .container = container_.name.str(),
+                            .how = Misbehave::How::Well});
+        return true;
+    }
+
+    void ofPolicy() const {
+        if (!images::isKnown(container_.image)) {
+            in_.blame(
+                pointer_ + "/imagePullPolicy",
+                {MAQUETA_TEXT("Trouble",
+                              "Its imagePullPolicy is Never. Load the image onto the nodes.")});
+            return in_.offer({MAQUETA_TEXT("Trouble", "Load the image")},
+                             PublishImage{container_.image.str(), true});
+        }
+
+        in_.blame(
+            pointer_ + "/imagePullPolicy",
+            {MAQUETA_TEXT("Trouble", "Its imagePullPolicy is Never. Let the image be pulled.")});
+        offer({MAQUETA_TEXT("Trouble", "Pull the image")}, "/imagePullPolicy", "IfNotPresent");
+    }
+
     void ofImage() const {
         quoteKubelet(status().state.message);
         in_.blame(pointer_ + "/image", {MAQUETA_TEXT("Trouble", "Check the image's name.")});
-        if (const std::string meant = images::referenceMeantBy(container_.image); !meant.empty())
+        const node::ImageTable& table = in_.world.kubeletOptions().images;
+        const std::string meant = images::referenceMeantBy(container_.image);
+        if (table.isOnNodes(container_.image)) {
+            in_.blame(
+                pointer_ + "/imagePullPolicy",
+                {MAQUETA_TEXT("Trouble",
+                              "The nodes have its image, but its imagePullPolicy is Always.")});
+            offerValue("/imagePullPolicy", "IfNotPresent", "IfNotPresent");
+        } else if (!meant.empty()) {
             offerValue("/image", meant, meant);
+        } else if (table.exists(container_.image) && !table.doubtOf(container_.image).empty()) {
+            in_.out.advice = {
+                MAQUETA_TEXT("Trouble", "Check the image's name. If you have built it, say so.")};
+            in_.offer({MAQUETA_TEXT("Trouble", "It exists")}, PublishImage{container_.image.str()});
+        }
     }
 
     void ofRoot() const {

@@ -30,6 +30,8 @@ struct WorkloadCase {
     std::string pointerOf(std::string_view container) const;
 };
 
+// machines.cpp. Adds to the faults, once the picture has its machines and processes.
+void paintMistakes(const World& world, Picture& picture);
 // scheduling.cpp
 void diagnoseScheduling(const WorkloadCase& in, const api::Pod& pod, const PodPicture& shown);
 // containers.cpp

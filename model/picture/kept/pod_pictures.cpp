@@ -10,6 +10,7 @@
 #include "base/strings.h"
 #include "cluster/world.h"
 #include "node/pod/needs.h"
+#include "node/pod/probes.h"
 #include "picture/words/pod_trouble.h"
 #include "scheduler/framework/registry.h"
 #include "store/difference.h"
@@ -193,6 +194,32 @@ bool mirrorsRunningProcess(const api::Pod& pod) {
            std::ranges::any_of(*pod.status.containerStatuses, runs);
 }
 
+// All of an imported cluster is assumed, which is said once for the whole.
+const api::Container* assumedContainerOf(const api::Pod& pod, const node::PodRecord* record,
+                                         const node::ImageTable& images, sim::Time now) {
+    if (!record || pod.meta.ns == api::names::systemNamespace) return nullptr;
+
+    for (const api::Container& container : pod.spec->containers) {
+        const node::ContainerRecord* its = record->find(container.name);
+        if (!its || !its->current.running(now) ||
+            (its->current.read && its->notes->unknown.empty()))
+            continue;
+
+        const node::Image& image = images.find(container.image);
+        if (!image.imported && image.flaw == node::Flaw::None) return &container;
+    }
+    return nullptr;
+}
+
+std::shared_ptr<const Assumption> assumptionAbout(const api::Container* container) {
+    if (!container) return nullptr;
+
+    const bool isProbed = container->livenessProbe || container->readinessProbe;
+    return std::make_shared<const Assumption>(Assumption{container->name.str(),
+                                                         container->image.str(), isProbed,
+                                                         node::undeclaredProbedPort(*container)});
+}
+
 PodPicture pictureOf(const api::Pod& pod, const api::ObjectId& workload, std::int32_t machine,
                      bool nodeReady, bool running) {
     PodPicture out;
@@ -311,13 +338,17 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
     }
     const Host* host = pod.machine < 0 ? nullptr : &hosts_[static_cast<std::size_t>(pod.machine)];
     fresh = fresh || (host ? host->turned : cordonsTurned_);
+    const api::Container* assumed = nullptr;
     if (fresh || renumbered_ || (host && host->changed)) {
         const node::PodRecord* record =
             host && host->on ? host->runtime.findFor(read().meta) : nullptr;
         if (record && record->ofMachine) record = nullptr; // It is drawn as a process.
         const bool running = record ? record->anyRunning(world.localTime(host->id))
                                     : host && host->on && mirrorsRunningProcess(read());
-        fresh = fresh || running != pod.running;
+        assumed = record ? assumedContainerOf(read(), record, world.kubeletOptions().images,
+                                              world.localTime(host->id))
+                         : nullptr;
+        fresh = fresh || running != pod.running || bool(assumed) != bool(pod.picture->assumption);
         pod.recorded = record != nullptr;
         pod.running = running;
     }
@@ -335,6 +366,7 @@ void PodPictures::readPod(const World& world, const store::Root& root, const Nam
         labels_ = same ? pod.picture->labels : LabelsPicture::of(labelled_);
     }
     picture->labels = labels_;
+    picture->assumption = assumptionAbout(assumed);
     Obstacle obstacle;
     if (object.nodeName.empty() && !object.finished())
         obstacle = obstacleOf(root, object, *picture);

@@ -24,6 +24,10 @@ Sentence outageOf(const Picture& picture, const MachinePicture& m) {
     if (!m.on) return {MAQUETA_TEXT("Reasons", "it has no power")};
     if (!m.plugged) return {MAQUETA_TEXT("Reasons", "its network cable is out")};
     const ProcessPicture* kubelet = picture.processOn(&m, ProcessKind::Kubelet);
+    for (const FaultPicture& fault : picture.faults)
+        if (!fault.advice.empty() && !m.ready && &picture.machines[fault.machines.front()] == &m &&
+            (!fault.process.valid() || (kubelet && fault.process == kubelet->id)))
+            return fault.says;
     if (!kubelet || !kubelet->running) return {MAQUETA_TEXT("Reasons", "its kubelet does not run")};
     if (kubelet->paused) return {MAQUETA_TEXT("Reasons", "its kubelet stands still")};
     return {};

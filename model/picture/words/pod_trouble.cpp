@@ -400,13 +400,14 @@ Trouble plainFailure(const PodEvidence& evidence, const api::Pod& pod,
         return troubleFor(Cause::Image, MAQUETA_TEXT("Trouble", "its image's name is not valid"));
     if (state.reason == "ErrImageNeverPull")
         return troubleFor(Cause::ImagePolicy,
-                          MAQUETA_TEXT("Trouble", "its image is not on its node"));
+                          MAQUETA_TEXT("Trouble", "its image is not on its node"),
+                          {{"unpublished", container.image.str()}});
     if (base::contains(state.message, "no command specified"))
         return troubleFor(Cause::Command, MAQUETA_TEXT("Trouble", "it has no command"));
     if (state.reason == "PostStartHookError")
         return troubleFor(Cause::Other, MAQUETA_TEXT("Trouble", "its postStart hook fails"));
     if (state.reason != "ErrImagePull" && state.reason != "ImagePullBackOff") return cannotStart();
-    if (node::saysItIsMissing(container.image) || images::whyNotPublished(container.image).empty())
+    if (node::saysItIsMissing(container.image) || !base::contains(state.message, base::remarkMark))
         return troubleFor(Cause::Image, MAQUETA_TEXT("Trouble", "its image cannot be downloaded"));
     return troubleFor(Cause::Image, MAQUETA_TEXT("Trouble", "its image does not seem to exist"),
                       {{"unpublished", container.image.str()}});

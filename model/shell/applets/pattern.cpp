@@ -1,5 +1,6 @@
 #include "shell/applets/pattern.h"
 
+#include "base/sentence.h"
 #include "shell/limits.h"
 
 #include <re2/re2.h>
@@ -162,7 +163,7 @@ bool Pattern::affords(System& system, std::size_t bytes, std::int64_t& spent) co
     constexpr std::int64_t mostWork = 1 << 30;
     const std::int64_t work = static_cast<std::int64_t>(bytes) * weight_;
     system.charge(work / usualWeight / limits::bytesPerStep);
-    if ((spent += work) > mostWork) system.unknown("so long a search");
+    if ((spent += work) > mostWork) system.unknown(MAQUETA_TEXT("Remarks", "so long a search"));
     return spent <= mostWork;
 }
 

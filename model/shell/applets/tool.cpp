@@ -1,5 +1,6 @@
 #include "shell/applets/tool.h"
 
+#include "base/sentence.h"
 #include "shell/limits.h"
 
 namespace maqueta::shell::tools {
@@ -137,7 +138,8 @@ void Filter::quit(int status) {
 
 void Filter::holds(System& system, std::size_t bytes) {
     system.holds(bytes);
-    if (bytes > limits::textBytes && !quits_) quit(system.unknown("so much text at once"));
+    if (bytes > limits::textBytes && !quits_)
+        quit(system.unknown(MAQUETA_TEXT("Remarks", "so much text at once")));
 }
 
 std::size_t roomFor(std::string_view text) {

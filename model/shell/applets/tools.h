@@ -6,7 +6,7 @@
 namespace maqueta::shell::tools {
 
 // text/streams.cpp, text/ends.cpp and text/grep.cpp
-Started cat(), tee(), cut(), tr(), rev(), uniq(), wc(), head(), tail(), grep();
+Started cat(), less(), tee(), cut(), tr(), rev(), uniq(), wc(), head(), tail(), grep();
 // files/ls.cpp and files/changes.cpp
 Started ls(), touch(), mkdir(), rmdir(), rm(), cp(), mv(), ln(), chmod(), chown(), truncate();
 // system/clock.cpp and system/identity.cpp

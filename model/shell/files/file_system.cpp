@@ -15,7 +15,8 @@ constexpr std::int64_t folderBytes = 4096;
 Expected<Stat> FileSystem::stat(std::string_view path, Links links) const {
     const Expected<Node> node = existing(path, links);
     if (!node) return node.error;
-    const auto size = static_cast<std::int64_t>(node->is(FileType::Device) ? 0 : node->size());
+    const auto size = static_cast<std::int64_t>(node->is(FileType::Device) ? 0 : node->size()) +
+                      node->allocated();
     return Stat{*node->attributes, node->is(FileType::Directory) ? folderBytes : size};
 }
 
@@ -33,6 +34,7 @@ Expected<std::string> FileSystem::read(std::string_view path, std::size_t from,
     if (!node) return node.error;
     if (!allows(*node->attributes, Access::Read)) return Errno::Denied;
     if (node->is(FileType::Directory)) return Errno::IsDirectory;
+    if (node->allocated() > 0) return Errno::FileTooLarge;
     return node->is(FileType::Device) ? std::string() : node->content(from, most);
 }
 
@@ -66,13 +68,21 @@ std::string FileSystem::plainPath(std::string_view path) const {
 }
 
 std::vector<DiskUse> FileSystem::disks() const {
-    std::vector<DiskUse> all{{"/", p_.changed.bytes(), p_.changed.capacity(), p_.readOnlyRoot,
-                              false, p_.changed.available(room())}};
-    for (const Mount& mount : p_.mounts) {
-        const Tree& tree = treeOf(&mount);
-        all.push_back({mount.path, tree.bytes(), tree.capacity(), mount.readOnly, mount.outside,
-                       tree.available(room())});
-    }
+    const auto useOf = [&](const std::string& path, const Tree& tree, bool readOnly,
+                           bool outside) -> DiskUse {
+        if (tree.diskBytes() == 0)
+            return {path, tree.bytes(), tree.capacity(), readOnly, outside, tree.available(room())};
+        return {path,
+                tree.diskBytes() - tree.freeOnDisk(),
+                tree.diskBytes(),
+                readOnly,
+                outside,
+                tree.freeOnDisk()};
+    };
+
+    std::vector<DiskUse> all{useOf("/", p_.changed, p_.readOnlyRoot, false)};
+    for (const Mount& mount : p_.mounts)
+        all.push_back(useOf(mount.path, treeOf(&mount), mount.readOnly, mount.outside));
     return all;
 }
 
@@ -153,6 +163,22 @@ Errno FileSystem::change(std::string_view path, std::string_view bytes, bool tru
     if (why != Errno::None) return why;
     return editTree(node->mount,
                     [&](Tree& tree) { return tree.append(node->key(), bytes, p_.now, room()); });
+}
+
+Errno FileSystem::allocate(std::string_view path, std::int64_t bytes) {
+    const Expected<Node> place = resolve(path, Links::Follow);
+    if (!place) return place.error;
+    if ((place->mount ? treeOf(place->mount) : p_.changed).diskBytes() == 0 ||
+        place->is(FileType::Device))
+        return Errno::Invalid;
+    if (const Errno why = write(path, {}); why != Errno::None) return why;
+
+    const Node node = *existing(path, Links::Follow);
+    File file = node.copy();
+    file.allocated = std::min(bytes, (node.mount ? treeOf(node.mount) : p_.changed).freeOnDisk());
+    const bool fits = file.allocated == bytes;
+    const Errno why = store(node, std::move(file));
+    return fits ? why : Errno::NoSpace;
 }
 
 Errno FileSystem::touch(std::string_view path) {

@@ -111,6 +111,9 @@ public:
         return change(path, content, true);
     }
     Errno append(std::string_view path, std::string_view more) { return change(path, more, false); }
+    // Makes a file of any size on a machine's disk, or as large as fits. Elsewhere it returns
+    // Errno::Invalid. See File::allocated.
+    Errno allocate(std::string_view path, std::int64_t bytes);
     Errno touch(std::string_view path);
     Errno makeDirectory(std::string_view path, std::uint16_t mode = 0777);
     Errno makeDirectories(std::string_view path); // like `mkdir -p`

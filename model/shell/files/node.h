@@ -24,7 +24,10 @@ struct FileSystem::Node {
         return file ? file->content.read(from, most) : ofImage->content.substr(from, most);
     }
     // A file of the image is copied up before it is changed.
-    File copy() const { return {*attributes, file ? file->content : Bytes(content())}; }
+    File copy() const {
+        return {*attributes, file ? file->content : Bytes(content()), allocated()};
+    }
+    std::int64_t allocated() const { return file ? file->allocated : 0; }
 };
 
 } // namespace maqueta::shell

@@ -58,6 +58,18 @@ std::int64_t Tree::available(std::int64_t room) const {
                                     countedBytes() + room - bytes_ - overhead_);
 }
 
+std::int64_t Tree::freeOnDisk() const {
+    const std::int64_t system = diskBytes_ / 20; // with the images
+    return std::max<std::int64_t>(diskBytes_ - system - allocated_, 0);
+}
+
+std::string Tree::largestAllocation() const {
+    std::pair<std::int64_t, std::string> largest;
+    for (const auto& [path, file] : files_)
+        if (file.allocated > largest.first) largest = {file.allocated, path.str()};
+    return largest.second;
+}
+
 bool Tree::put(std::string_view path, File file, std::int64_t room) {
     const File* old = find(path);
     const std::int64_t more = static_cast<std::int64_t>(file.content.size()) -
@@ -68,6 +80,7 @@ bool Tree::put(std::string_view path, File file, std::int64_t room) {
     if (bytes_ + more + overhead > countedBytes() + room) return false;
     overhead_ = overhead;
     count_ = count;
+    allocated_ += file.allocated - (old ? old->allocated : 0);
     files_.set(Text(path), std::move(file));
     bytes_ += more;
     return true;
@@ -92,6 +105,7 @@ bool Tree::append(std::string_view path, std::string_view more, sim::Time now, s
 
 void Tree::erase(std::string_view path) {
     if (const File* old = find(path)) bytes_ -= static_cast<std::int64_t>(old->content.size());
+    if (const File* old = find(path)) allocated_ -= old->allocated;
     count_ -= counts(find(path));
     overhead_ -= overheadOf(path, find(path));
     files_.erase(path);

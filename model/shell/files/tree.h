@@ -52,6 +52,8 @@ struct Attributes {
 
 struct File : Attributes {
     Bytes content = {}; // A link has its target here, and a device its name.
+    // So many more bytes are taken on a machine's disk. They are not kept, and cannot be read.
+    std::int64_t allocated = 0;
 };
 
 // Paths are absolute and plain: "/", "/a/b". A tree without "/" has a root that anybody may write.
@@ -67,6 +69,12 @@ public:
     std::int64_t capacity() const { return capacity_; }
     // Capped at limits::treeBytes.
     void setCapacity(std::int64_t bytes);
+
+    // A machine's tree lies on a disk, which is far larger than all that the model keeps of it.
+    std::int64_t diskBytes() const { return diskBytes_; } // 0 for any other tree
+    void setDiskBytes(std::int64_t bytes) { diskBytes_ = bytes; }
+    std::int64_t freeOnDisk() const;
+    std::string largestAllocation() const; // Its path, or an empty text.
 
     // What it takes of the cluster's budget.
     std::int64_t countedBytes() const { return std::max<std::int64_t>(bytes_ + overhead_, 0); }
@@ -89,6 +97,7 @@ private:
     std::size_t count_ = 0;
     std::int64_t bytes_ = 0;
     std::int64_t capacity_;
+    std::int64_t diskBytes_ = 0, allocated_ = 0;
     std::int64_t overhead_; // of its entries, less the bytes that are not counted
 };
 

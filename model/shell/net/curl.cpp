@@ -1,4 +1,5 @@
 // curl, with the messages and exit codes of version 8.
+#include "base/sentence.h"
 #include "shell/applets/options.h"
 #include "shell/applets/words.h"
 #include "shell/limits.h"
@@ -97,7 +98,8 @@ private:
         const std::string& given = options_.operands[next_];
         if (!options_.has("g") && given.find_first_of("[{") != given.npos &&
             !base::contains(given, "[::"))
-            return Next::exit(system.unknown("patterns in curl's addresses"));
+            return Next::exit(
+                system.unknown(MAQUETA_TEXT("Remarks", "patterns in curl's addresses")));
         url_ = Url(given);
         if (data_ && options_.has("G"))
             url_.target += (!base::contains(url_.target, '?') ? '?' : '&') + *data_;
@@ -141,7 +143,8 @@ private:
         call_ = {};
         if (redirects_ == 0) heads_.clear();
         if (url_.scheme == "ftp" || url_.scheme == "file")
-            return Next::exit(system.unknown("curl with " + url_.scheme + "://"));
+            return Next::exit(
+                system.unknown(MAQUETA_TEXT("Remarks", "curl with ") + url_.scheme + "://"));
         if (!url_.isWeb() && url_.scheme != "telnet")
             return end(system, Protocol, "Protocol \"" + url_.scheme + "\" not supported");
         if (url_.host.empty()) return end(system, BadUrl, "URL rejected: No host part in the URL");

@@ -1,4 +1,5 @@
 // Programs that show the pod's own side of the network: its address and its open ports.
+#include "base/sentence.h"
 #include "shell/applets/options.h"
 #include "shell/applets/words.h"
 #include "shell/net/programs.h"
@@ -71,7 +72,7 @@ int ip(System& system) {
         return 0;
     }
     if ((!is("address") && !is("link")) || words.size() > 1)
-        return system.unknown("this use of ip " + object);
+        return system.unknown(MAQUETA_TEXT("Remarks", "this use of ip ") + object);
     const auto inet = [&](const std::string& line) {
         return is("link")
                    ? ""
@@ -90,7 +91,8 @@ int ip(System& system) {
 int ifconfig(System& system) {
     const Options options(system, "a");
     if (!options) return options.status;
-    if (options.operands.size() > 1) return system.unknown("changes to an interface");
+    if (options.operands.size() > 1)
+        return system.unknown(MAQUETA_TEXT("Remarks", "changes to an interface"));
     return showInterfaces(
         system, options.operands.empty() ? "" : options.operands[0],
         "lo        Link encap:Local Loopback\n          inet addr:127.0.0.1  Mask:255.0.0.0\n"

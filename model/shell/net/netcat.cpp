@@ -1,5 +1,6 @@
 // nc and telnet. A simulated connection is one exchange, so they send their input when it has
 // ended. From a terminal, each line or HTTP request gets a connection of its own.
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "shell/applets/options.h"
 #include "shell/limits.h"
@@ -122,7 +123,8 @@ private:
             listener_.emplace(options_, *portNumber(port));
             return Next::go();
         }
-        if (!command.empty()) return Next::exit(system.unknown("nc -e in a client"));
+        if (!command.empty())
+            return Next::exit(system.unknown(MAQUETA_TEXT("Remarks", "nc -e in a client")));
         if (telnet_ && operands.size() == 1) operands.emplace_back("23");
         if (operands.size() < 2) {
             system.err(telnet_ ? "Usage: telnet HOST [PORT]\n" : "Usage: nc [OPTIONS] HOST PORT\n");

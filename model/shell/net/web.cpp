@@ -1,6 +1,7 @@
 #include "shell/net/web.h"
 
 #include "base/bytes/base64.h"
+#include "base/sentence.h"
 #include "base/strings.h"
 
 namespace maqueta::shell {
@@ -83,7 +84,7 @@ void admitMissingDownload(System& system, const Url& url, const http::Response& 
     const std::string name = url.fileName();
     if (hasPublicCertificate(response) && !response.body.empty() && !name.empty() &&
         !name.ends_with(".html"))
-        system.unknown("the content of " + url.text());
+        system.unknown(MAQUETA_TEXT("Remarks", "the content of ") + url.text());
 }
 
 Errno saveTo(System& system, const std::string& path, std::string_view bytes, OpenMode mode) {

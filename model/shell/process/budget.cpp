@@ -1,4 +1,5 @@
 // Keeps logs, messages and the memory of programs within the cluster's budget.
+#include "base/sentence.h"
 #include "shell/process/kernel.h"
 
 namespace maqueta::shell {
@@ -70,8 +71,11 @@ void Kernel::limitMemory(std::size_t container) {
     for (SessionState& session : state.sessions)
         if (session.container == name && !session.status)
             print(session, Channel::Err,
-                  "[model] Killed: the programs of all containers may hold " +
-                      std::to_string(limits::clusterMemoryBytes >> 20) + " MiB together.\n");
+                  base::remark(
+                      MAQUETA_TEXT(
+                          "Remarks",
+                          "Killed: the programs of all containers may hold {n} MiB together."),
+                      {{"n", std::to_string(limits::clusterMemoryBytes >> 20)}}));
     state.stopContainer(container, statusOf(Signal::Kill));
     state.processes.remove_if([&](const Process& p) { return p.container == container; });
     state.effects.emplace_back(effect::Exited{name, statusOf(Signal::Kill), true});

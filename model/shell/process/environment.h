@@ -19,6 +19,9 @@ public:
     const std::string* find(std::string_view name) const;
     std::string_view value(std::string_view name) const; // empty if unset
     void set(std::string_view name, std::string value);
+    void add(const Environment& more) {
+        for (const auto& [name, value] : more.all()) set(name, value);
+    }
     void erase(std::string_view name);
     const Variables& all() const { return *variables_; } // in order of insertion
 

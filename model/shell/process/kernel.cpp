@@ -1,4 +1,5 @@
 #include "shell/process/kernel.h"
+#include "base/sentence.h"
 #include "base/strings.h"
 
 #include <algorithm>
@@ -126,7 +127,8 @@ void Kernel::step(Process& process) {
     replacedProgram = {};
     if (missedInDoubtedVolume())
         if (const SessionState* its = state.session(process.session); its && !its->ofPerson)
-            system.unknown("what another container writes to a shared volume");
+            system.unknown(
+                MAQUETA_TEXT("Remarks", "what another container writes to a shared volume"));
     if (std::exchange(state.marks.sawOutside, false)) lookedOutside(process);
     if (state.marks.writes != writes || (byItsTimer && !process.sockets->ports.empty()))
         state.tellChange();
@@ -151,10 +153,14 @@ void Kernel::assume(Process& process, SessionState& session) {
     if (!session.ownOfContainer) return state.endSession(session, 0);
     for (const Mount& mount : state.containers[container].config->mounts)
         if (!mount.readOnly) state.doubted.insert(mount.volume);
-    session.output.add(host.now, Channel::Err,
-                       "[model] The model does not know " + session.unknown +
-                           ". It assumes that this container does its work.\n",
-                       limits::logBytes);
+    session.output.add(
+        host.now, Channel::Err,
+        base::remark(
+            MAQUETA_TEXT(
+                "Remarks",
+                "The model does not know {what}. It assumes that this container does its work."),
+            {{"what", session.unknown}}),
+        limits::logBytes);
     state.effects.emplace_back(
         effect::Assumed{state.containers[container].config->name, session.unknown});
 }

@@ -1,5 +1,6 @@
 // System calls for the process itself, other processes and the network.
 #include "base/hash.h"
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "shell/process/kernel.h"
 
@@ -15,23 +16,32 @@ const ContainerConfig& configOf(const Kernel& kernel, const Process& process) {
     return *kernel.state.containers[process.container].config;
 }
 
-// Returns what a person can do instead, behind a blank.
-std::string wayOnFor(std::string_view what, bool inWindow) {
+// Returns what a person can do instead. It may be empty.
+const char* wayOnFor(std::string_view what, bool inWindow) {
     constexpr std::pair<std::string_view, const char*> ways[] = {
-        {"vi vim nano", " Write the file with: cat > FILE"},
-        {"kubectl k ssh", " Type it into the Terminal."},
-        {"docker ctr nerdctl", " On a node, try: crictl ps"},
-        {"scp rsync", " Try ssh NODE cat FILE > FILE, or ssh NODE 'cat > FILE' < FILE"},
-        {"kubeadm", " Add machines in the diagram. In a component's menu, Start it writes its "
-                    "manifest again."},
-        {"helm k9s kustomize git openssl",
-         " Use it in the Real shell, or in your own terminal: Cluster > Connect."},
-        {"jq yq", " Try kubectl's -o jsonpath, or grep."}};
-    if (inWindow && base::isListed(what, "vi vim nano kubectl k ssh"))
-        return " Is /usr/bin in PATH?";
+        {"vi vim nano", MAQUETA_TEXT("Remarks", "Write the file with: cat > FILE")},
+        {"kubectl k ssh helm", MAQUETA_TEXT("Remarks", "Type it into the Terminal.")},
+        {"docker ctr nerdctl", MAQUETA_TEXT("Remarks", "On a node, try: crictl ps")},
+        {"kubelet containerd", MAQUETA_TEXT("Remarks", "It runs as a service. Use systemctl.")},
+        {"scp rsync",
+         MAQUETA_TEXT("Remarks", "Try ssh NODE cat FILE > FILE, or ssh NODE 'cat > FILE' < FILE")},
+        {"kubeadm", MAQUETA_TEXT("Remarks", "Add machines in the diagram. In a component's menu, "
+                                            "Start it writes its manifest again.")},
+        {"git", MAQUETA_TEXT("Remarks", "Clone it on your real computer. Then choose File > Copy "
+                                        "in, or drop the folder here.")},
+        {"kustomize", MAQUETA_TEXT("Remarks", "Try: kubectl kustomize")},
+        {"k9s openssl",
+         MAQUETA_TEXT("Remarks",
+                      "Use it in the Real shell, or in your own terminal: Cluster > Connect.")},
+        {"jq yq", MAQUETA_TEXT("Remarks", "Try kubectl's -o jsonpath, or grep.")},
+    };
+    if (inWindow && base::isListed(what, "vi vim nano kubectl k ssh helm"))
+        return MAQUETA_TEXT("Remarks", "Is /usr/bin in PATH?");
     for (const auto& [programs, way] : ways)
         if (base::isListed(what, programs)) return way;
-    return inWindow ? " Help > Manual > kubectl and shells lists what it has." : "";
+    return inWindow
+               ? MAQUETA_TEXT("Remarks", "Help > Manual > kubectl and shells lists what it has.")
+               : "";
 }
 
 // Returns whether the session has dialled the same since its last typed line.
@@ -97,6 +107,10 @@ FileSystem System::files() const {
     return kernel_.filesOf(self_);
 }
 
+Environment System::withMachineVariables(Environment environment) const {
+    if (kernel_.host.machineVariables) environment.add(*kernel_.host.machineVariables);
+    return environment;
+}
 std::string_view System::etcdVersion() const {
     return kernel_.host.etcdVersion;
 }
@@ -353,10 +367,13 @@ int System::unknown(std::string_view what) {
     session->unknown = what.substr(0, longest);
     const std::string instead = wayOnFor(what, session->inWindow);
     if (session->ofPerson)
-        session->output.add(now(), session->tty ? Channel::Out : Channel::Err,
-                            "[model] The model does not know " + session->unknown + '.' + instead +
-                                '\n',
-                            limits::outputBytes);
+        session->output.add(
+            now(), session->tty ? Channel::Out : Channel::Err,
+            base::remark(instead.empty()
+                             ? MAQUETA_TEXT("Remarks", "The model does not know {what}.")
+                             : MAQUETA_TEXT("Remarks", "The model does not know {what}. {instead}"),
+                         {{"what", session->unknown}, {"instead", instead}}),
+            limits::outputBytes);
     else
         kernel_.metUnknown = true;
     return notFoundStatus;

@@ -65,8 +65,9 @@ public:
     Userland userland() const;
     std::string_view hostname() const;
     std::string_view etcdVersion() const;
-    std::string_view address() const; // the pod's IP address
-    std::string_view image() const;   // as the pod's spec spells it
+    Environment withMachineVariables(Environment environment) const; // See Host.
+    std::string_view address() const;                                // the pod's IP address
+    std::string_view image() const;                                  // as the pod's spec spells it
     std::string_view workingDir() const;
     Errno changeDir(std::string_view path);
     // chroot(). False unless the path is a writable mount of the machine's root.

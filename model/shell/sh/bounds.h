@@ -9,6 +9,8 @@
 #include <cstdint>
 #include <string>
 
+#include "base/sentence.h"
+
 namespace maqueta::shell::sh {
 
 // An error that a real shell reports, too. It ends a script, and an interactive shell drops the
@@ -46,7 +48,8 @@ struct Meter {
 
     void spend(std::size_t bytes) {
         spent += bytes;
-        if (spent > bounds::workAtOnce) throw Unknown{"so much work in one command"};
+        if (spent > bounds::workAtOnce)
+            throw Unknown{MAQUETA_TEXT("Remarks", "so much work in one command")};
     }
 };
 

@@ -1,4 +1,5 @@
 // Runs compound commands. A frame may move when another is pushed, so a push comes last.
+#include "base/sentence.h"
 #include "shell/applets/words.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/wildcard.h"
@@ -193,7 +194,7 @@ void Interpreter::define(const Node& function) {
     std::size_t bytes = function.bytes;
     for (const auto& [name, other] : functions) bytes += name == function.text ? 0 : other->bytes;
     meter.spend(functions.size() * bounds::bytesPerItem);
-    if (bytes > bounds::scriptBytes) throw Unknown{"so many functions"};
+    if (bytes > bounds::scriptBytes) throw Unknown{MAQUETA_TEXT("Remarks", "so many functions")};
     functions[function.text] = top().node;
     context.status = 0;
     pop();

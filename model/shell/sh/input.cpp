@@ -11,6 +11,16 @@ struct LineAwaited {};
 constexpr std::size_t workOfParsing = 8; // Per byte.
 constexpr std::size_t longestPrompt = 1024;
 
+void addToHistory(std::string_view typed, sim::Cow<Words>& history) {
+    constexpr std::size_t mostLines = 500, longestLine = 1024;
+    const std::string_view line = base::trimmed(typed);
+    if (line.empty()) return;
+
+    Words& lines = history.write();
+    if (lines.size() == mostLines) lines.erase(lines.begin());
+    lines.emplace_back(line.substr(0, longestLine));
+}
+
 } // namespace
 
 void Interpreter::start(std::optional<Dialect> dialect) {
@@ -79,12 +89,15 @@ void Interpreter::setFirstVariables() {
     for (const char* name : {"UID", "EUID"}) offer(name, std::to_string(system.user().uid));
 }
 
-void Interpreter::read(Script::Origin of, std::string script, int line) {
+void Interpreter::read(Script::Origin of, std::string script, int line, int descriptor) {
     push(nullptr, !state.stack.empty() && top().tested);
     top().status = context.status;
     hold(script.size() * bounds::bytesPerItem / 4);
-    top().source.write() = {
-        .of = of, .script = sim::Cow<std::string>(std::move(script)), .line = line};
+    top().source.write() = {.of = of,
+                            .script = sim::Cow<std::string>(std::move(script)),
+                            .line = line,
+                            .descriptor = descriptor,
+                            .ended = descriptor == 0};
 }
 
 void Interpreter::becomeCaller(std::optional<Words> arguments) {
@@ -99,7 +112,7 @@ void Interpreter::becomeCaller(std::optional<Words> arguments) {
 void Interpreter::advanceSource() {
     static const Aliases none;
     Script& source = top().source.write();
-    if (source.of == Script::Origin::Stdin && source.offset > 0) {
+    if ((source.of == Script::Origin::Stdin || source.descriptor != 0) && source.offset > 0) {
         source.script.write().erase(0, source.offset);
         source.offset = 0;
     }
@@ -175,13 +188,17 @@ void Interpreter::endSource() {
 
 // Reads no further than the line, so that a command gets the rest of the input.
 bool Interpreter::fetchLine(Script& source) {
-    if (context.settings.interactive && !std::exchange(source.prompted, true))
+    const bool isTyped = context.settings.interactive && source.descriptor == 0;
+    if (isTyped && !std::exchange(source.prompted, true))
         system.err(prompt(!source.script->empty()));
-    const Input input = system.readLine(0);
+    const Input input = system.readLine(source.descriptor);
     if (input.waits()) {
         next_ = Next::wait();
         return false;
     }
+    if (isTyped) addToHistory(input.bytes, context.history);
+    if (input.ended && source.descriptor != 0) system.close(source.descriptor);
+
     source.script.write() += input.bytes;
     source.ended = input.ended;
     source.prompted = false;

@@ -40,7 +40,8 @@ public:
     int statusBeforeTrap() const;
 
     // --- input.cpp
-    void read(Script::Origin of, std::string script, int line);
+    // More of the script comes from `descriptor`, unless that is 0.
+    void read(Script::Origin of, std::string script, int line, int descriptor = 0);
     void becomeCaller(std::optional<Words> arguments);
 
     // --- simple_command.cpp

@@ -1,4 +1,5 @@
 // Reads and assigns parameters, and applies the operations of ${...}.
+#include "base/sentence.h"
 #include "shell/applets/words.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/wildcard.h"
@@ -193,7 +194,8 @@ void Interpreter::refuseUnset(const std::string& name, std::optional<std::string
 std::string Interpreter::nameOf(const Part& part) {
     if (!part.indirect) return part.text;
     std::string name(lookUp(part.text, elementIndex(part, work.expansion)).value_or(""));
-    if (name.ends_with(']')) throw Unknown{"${!name} of an array"};
+    if (name.ends_with(']'))
+        throw Unknown{MAQUETA_TEXT("Remarks", "the indirect expansion of an array")};
     if (!isName(name) && !isNumber(name) && (name.size() != 1 || !isOneOf(name[0], "@*#?-$!")))
         throw Failure{part.text + ": invalid indirect expansion", 1};
     return name;

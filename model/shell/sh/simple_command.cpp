@@ -1,4 +1,5 @@
 // A simple command expands its words, redirects, assigns, and then calls something.
+#include "base/sentence.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
 
@@ -41,7 +42,7 @@ void requireSupported(const Redirection& redirection, std::string_view target, D
     const bool copiesHighDescriptor =
         redirection.kind == Kind::Duplicate && isNumber(target) && target.size() > 1;
     if (redirection.descriptor >= firstOfTheShell || copiesHighDescriptor)
-        throw Unknown{"descriptors above 9"};
+        throw Unknown{MAQUETA_TEXT("Remarks", "descriptors above 9")};
 
     const bool opensSocket = target.starts_with("/dev/tcp/") && dialect == Dialect::Bash &&
                              redirection.kind != Kind::Text;

@@ -39,10 +39,11 @@ struct Context {
     sim::Cow<Aliases> aliases;
     sim::Cow<std::map<int, std::string>> traps;
     sim::Cow<Words> positional;
-    Text name;     // $0
-    Text file;     // the script being run
-    Text function; // empty outside functions
-    Text folder;   // The working folder is spelled as `cd` reached it, through links.
+    sim::Cow<Words> history; // The lines that were typed, oldest first.
+    Text name;               // $0
+    Text file;               // the script being run
+    Text function;           // empty outside functions
+    Text folder;             // The working folder is spelled as `cd` reached it, through links.
     std::string lastArgument;
     std::vector<Redirect> passed; // Children get these descriptors of <(...).
     int status = 0;
@@ -69,6 +70,7 @@ struct Script {
     std::size_t offset = 0;
     int line = 1;
     int trap = 0;
+    int descriptor = 0;      // More of it comes from here.
     bool ended = true;       // Nothing more comes than `script` holds.
     bool incomplete = false; // The rest of `script` is only a part of a command.
     bool prompted = false;

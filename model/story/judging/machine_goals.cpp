@@ -127,7 +127,10 @@ Obstacle unhelpedShortage(const Story& story, const Picture& now) {
 Obstacle returningNode(const Story& story, const Picture& now) {
     for (const std::string& name : story.machines) {
         const MachinePicture* node = now.machine(name);
-        if (!node || node->ready) continue;
+        const auto isMistakeThere = [&](const cluster::FaultPicture& fault) {
+            return !fault.advice.empty() && &now.machines[fault.machines.front()] == node;
+        };
+        if (!node || node->ready || std::ranges::any_of(now.faults, isMistakeThere)) continue;
 
         const bool mayBeHeard = node->health.heartbeats == Heartbeats::Missing &&
                                 !hasSettled(now, story.meanwhile.machinesChanged);

@@ -50,6 +50,9 @@ bool awaitsRetry(const Story& story, const Picture& now, const Pods& pods) {
 // A workload that has no record any more, or a pod that never had an owner.
 Verdict judgeWithoutRecord(const Story& story, const Picture& now, const Pods& pods) {
     const bool isWantedGone = story.goal == Goal::Shrink || story.goal == Goal::Replace;
+    const bool awaitsMirror = story.cause().kind == cluster::BeatKind::Maintenance &&
+                              !isWantedGone && !hasSettled(now, story.action->at);
+    if (pods.all.empty() && awaitsMirror) return {Finding::NoEvidence};
     if (pods.all.empty()) return {isWantedGone ? Finding::Done : Finding::Superseded};
 
     const cluster::PodPicture& pod = pods.ending ? *pods.ending : now.pods[pods.all.front()];

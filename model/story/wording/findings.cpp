@@ -105,6 +105,8 @@ Sentence whyItTakesNoPods(const Picture& now, const cluster::MachinePicture& nod
         why = MAQUETA_TEXT("Story", "{node} has no Node");
     else if (node.unschedulable)
         why = MAQUETA_TEXT("Story", "{node} is cordoned");
+    else if (base::isAmong("node.kubernetes.io/disk-pressure:NoSchedule", node.taints))
+        why = MAQUETA_TEXT("Story", "{node} reports DiskPressure, until 5 min after it has room");
     else if (hasOwnTaint(node))
         why = MAQUETA_TEXT("Story", "{node} has a taint");
     else if (keepsCrashing(now, node, cluster::ProcessKind::Kubelet))
@@ -518,7 +520,7 @@ Sentence filledWith(const char* pattern, const Verdict& verdict, const Picture& 
 // Empty where the finding's own explanation fits.
 Sentence particularWhy(const Verdict& verdict, const Picture& now) {
     using enum Finding;
-    for (const auto whyOf : {whyNoMemberReturns, adviceToRescue, whyLookupsFail})
+    for (const auto whyOf : {mistakeBehind, whyNoMemberReturns, adviceToRescue, whyLookupsFail})
         if (Sentence why = whyOf(verdict, now); !why.empty()) return why;
 
     if (verdict.finding == NoMember && now.etcdMembers == 1)
@@ -552,19 +554,6 @@ Sentence lastRemark(const Verdict& verdict, const Picture& now, const Pods& pods
 }
 
 } // namespace
-
-Sentence firstFault(const Picture& now) {
-    if (now.faults.empty()) return {};
-
-    const cluster::FaultPicture& fault = now.faults.back();
-    if (now.faults.size() > 1)
-        return {MAQUETA_TEXT("Story", "{n} faults are left. One of them: {fault}."),
-                {number("n", now.faults.size())},
-                {{"fault", fault.isCut() ? Sentence{MAQUETA_TEXT("Story", "the network is split")}
-                                         : fault.says}}};
-    if (fault.isCut()) return {MAQUETA_TEXT("Story", "The network is still split.")};
-    return {MAQUETA_TEXT("Story", "This is still broken: {fault}."), {}, {{"fault", fault.says}}};
-}
 
 Conclusion wordsOf(const Verdict& verdict, const Picture& now) {
     const FindingWords& words = findingWords[std::size_t(verdict.finding)];

@@ -2,13 +2,12 @@
 #pragma once
 
 #include "story/judging/verdict.h"
+#include "story/wording/faults.h"
 
 namespace maqueta::story {
 
 // Leaves `says` or `why` empty where the caller should use the text from resultOf().
 Conclusion wordsOf(const Verdict& verdict, const cluster::Picture& now);
-// Returns "This is still broken: …", or an empty sentence if the picture has no fault.
-base::Sentence firstFault(const cluster::Picture& now);
 
 // Returns the workload's name, with its kind or namespace if another workload has the same name.
 std::string distinctName(const WorkloadId& id, const cluster::Picture& now);

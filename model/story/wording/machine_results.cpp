@@ -261,6 +261,10 @@ Result afterHarmlessFault(const Story& story, const Picture& now) {
 
 Sentence resultWhileFaultsRemain(const Story& story, const Picture& now) {
     const Beat& cause = story.cause();
+    if (const cluster::FaultPicture& last = now.faults.back();
+        cause.kind == BeatKind::Maintenance && !last.advice.empty())
+        return {MAQUETA_TEXT("Story", "{machine} is broken."),
+                {{"machine", now.machines[last.machines.front()].spec.name}}};
     if (cause.kind == BeatKind::Maintenance)
         return {MAQUETA_TEXT("Story", "The result: {text}."), {}, {{"text", sentenceIn(cause)}}};
     if (story.goal == Goal::Maintenance) return resultOf(now).says;

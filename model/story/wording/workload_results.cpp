@@ -39,6 +39,15 @@ bool hasOrphans(const Picture& now, const WorkloadId& workload) {
 Result withoutRecord(const Story& story, const Picture& now, const WorkloadId& id,
                      const Pods& pods) {
     const base::SentenceFields named{{"name", distinctName(id, now)}};
+    if (story.cause().kind == BeatKind::Maintenance)
+        return pods.all.empty()
+                   ? Result{{MAQUETA_TEXT("Story", "{name} is gone."), named},
+                            {MAQUETA_TEXT("Story", "Only its file asked for it. Its mirror in the "
+                                                   "API has gone with it.")}}
+                   : Result{
+                         {MAQUETA_TEXT("Story", "The static pod {name} runs."), named},
+                         {MAQUETA_TEXT("Story", "Its record is only a mirror: if you delete that, "
+                                                "it comes back. Remove the file instead.")}};
     if (!pods.all.empty())
         return {
             {pods.serving > 0 ? MAQUETA_TEXT("Story", "{name} runs.")
@@ -214,9 +223,7 @@ Result ofSeveralWorkloads(const std::vector<WorkloadId>& ids, const Picture& now
             {MAQUETA_TEXT("Story", "Together they run {n} {n|pod|pods}."), {number("n", serving)}}};
 }
 
-} // namespace
-
-Result afterWorkloads(const Story& story, const Picture& now) {
+Result resultOfWorkloads(const Story& story, const Picture& now) {
     if (Result renamed = ofRenaming(story, now); !renamed.says.empty()) return renamed;
     if (story.workloads.size() > 1) return ofSeveralWorkloads(story.workloads, now);
 
@@ -229,6 +236,39 @@ Result afterWorkloads(const Story& story, const Picture& now) {
     return {{whatRuns(story, *pods.workload), fields},
             howItCameAbout(story, now, pods),
             {MAQUETA_TEXT("Story", "Reached {n} of {all}"), fields}};
+}
+
+Sentence whatIsAssumed(const cluster::Assumption& assumed) {
+    return {assumed.undeclaredPort == 0
+                ? MAQUETA_TEXT("Story", "The model only assumes that {image} works.")
+                : MAQUETA_TEXT("Story", "The model only assumes that {image} works, and answers "
+                                        "its probe on the undeclared port {port}."),
+            {{"image", assumed.image}, number("port", assumed.undeclaredPort)}};
+}
+
+} // namespace
+
+const cluster::PodPicture* assumedPodOf(const Story& story, const Picture& now) {
+    const bool bringsProgram =
+        wasRolledOut(story) ||
+        (story.goal == Goal::Deploy && story.cause().kind != BeatKind::ReplicasChanged);
+    if (!bringsProgram) return nullptr;
+
+    for (const WorkloadId& id : story.workloads)
+        for (const std::uint32_t index : podsOf(now, id).all)
+            if (now.pods[index].assumption && now.pods[index].isFine()) return &now.pods[index];
+    return nullptr;
+}
+
+Result afterWorkloads(const Story& story, const Picture& now) {
+    Result result = resultOfWorkloads(story, now);
+    const cluster::PodPicture* pod = assumedPodOf(story, now);
+    if (!pod) return result;
+
+    // An update keeps its account of the rollout, where there is room for both.
+    const bool keepsWhy = story.goal == Goal::Update && pod->assumption->undeclaredPort == 0;
+    result.why = whatIsAssumed(*pod->assumption) + (keepsWhy ? result.why : Sentence());
+    return result;
 }
 
 } // namespace maqueta::story

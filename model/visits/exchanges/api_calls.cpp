@@ -176,11 +176,10 @@ private:
 
 bool Exchanges::dialsApiServer(shell::Ticket ticket, const ServingPod& client) {
     using Kind = shell::Dial::Kind;
-    constexpr std::uint16_t securePort = 6443;
+
     Exchange& exchange = *find(ticket);
     const shell::Dial& dial = exchange.dial;
-    if (dial.port != securePort || (dial.kind != Kind::Exchange && dial.kind != Kind::Connect))
-        return false;
+    if (dial.kind != Kind::Exchange && dial.kind != Kind::Connect) return false;
     const network::Ip address = network::readIp(dial.host);
     const network::MachineId there =
         address.valid() ? machineAt(w_, dial.host) : network::MachineId();
@@ -188,12 +187,13 @@ bool Exchanges::dialsApiServer(shell::Ticket ticket, const ServingPod& client) {
     const network::ProcessId balancer = w_.findProcess(there, ProcessKind::LoadBalancer);
     const network::ProcessId server =
         balancer.valid() ? readyApiServer(w_) : w_.findProcess(there, ProcessKind::ApiServer);
-    if (!server.valid()) return false;
+    if (!server.valid() || dial.port != w_.portsOf(balancer.valid() ? balancer : server).listens)
+        return false;
     exchange.result.address = dial.host;
     const bool arrives =
         (there == client.machine || w_.linked(client.machine, there)) &&
         visits_.dataplane().policies().mayCall({client.object.get(), client.address},
-                                               {nullptr, address}, tcpPort(securePort));
+                                               {nullptr, address}, tcpPort(dial.port));
     if (!arrives)
         finish(ticket, Fate::TimedOut, now() + dial.patience);
     else if (!w_.process(server).running || (balancer.valid() && !w_.process(balancer).running))

@@ -1,5 +1,6 @@
 // Sends an exchange on its way: from a program in a pod, or from a person's computer.
 #include "api/view/workloads.h"
+#include "base/sentence.h"
 #include "machines/containers/places.h"
 #include "traffic/internet.h"
 #include "visits/dns_service.h"
@@ -141,8 +142,9 @@ void Exchanges::dial(SandboxPlace from, const shell::effect::Dialed& dialed) {
 
     if (local && watched)
         remarkOnLaptop(ticket, pod,
-                       "[model] Only kubectl port-forward and proxy listen on localhost here. "
-                       "Otherwise use minikube ip, or an EXTERNAL-IP.\n");
+                       "[model] " MAQUETA_TEXT(
+                           "Remarks", "Only kubectl port-forward and proxy listen on localhost "
+                                      "here. Otherwise use minikube ip, or an EXTERNAL-IP.") "\n");
     if (local) find(ticket)->dial.host = pod.address.text();
     // Machines know each other by name.
     if (const network::MachineId named = w_.findMachine(dial.host);
@@ -170,8 +172,9 @@ void Exchanges::resolveAndSend(Visit&& visit, const ServingPod& pod, const shell
     if (visit.followed != 0) ++state().followedInRow;
     if (watched && isOnlyInCluster(w_, address))
         remarkOnLaptop(ticket, pod,
-                       "[model] A real laptop would not reach this address: it "
-                       "works only inside the cluster.\n");
+                       "[model] " MAQUETA_TEXT("Remarks",
+                                               "A real laptop would not reach this address: it "
+                                               "works only inside the cluster.") "\n");
 
     const network::Ip to = network::readIp(address);
     if (dial.kind == DialKind::Ping) return ping(ticket, pod, to, at);

@@ -1,5 +1,6 @@
 // Takes an exchange through an Ingress controller or a Gateway.
 #include "api/view/cluster_view.h"
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "visits/traffic_step.h"
 
@@ -88,9 +89,9 @@ void Exchanges::enterBy(Visit&& visit, const traffic::Proxy* proxy, const std::s
         return visits_.enter(std::move(visit), {host, pods, traffic::httpPortOf(*pods)});
     const auto request = shell::http::readRequest(find(visit.exchange)->dial.bytes);
     if (proxy && proxy->standsIn() && visit.followed != 0)
-        find(visit.exchange)->result.remark =
-            "[model] This cluster has no Ingress controller. The model answers anyway, but a real "
-            "cluster needs one.\n";
+        find(visit.exchange)->result.remark = "[model] " MAQUETA_TEXT(
+            "Remarks", "This cluster has no Ingress controller. The model answers anyway, but a "
+                       "real cluster needs one.") "\n";
     const traffic::HttpWay way = passProxy(*find(visit.exchange), proxy);
     if (!way.hasEndpoints()) finish(visit.exchange, Fate::Answered, now());
 

@@ -27,11 +27,8 @@ public:
     void typeIn(const std::string& pod, const std::string& script, const char* pattern) {
         act(cluster::ExecInContainer{
             .pod = pod,
-            .command =
-                {"sh", "-c",
-                 "M=/etc/kubernetes/manifests; P=/etc/kubernetes/pki/etcd; export "
-                 "ETCDCTL_CACERT=$P/ca.crt ETCDCTL_CERT=$P/peer.crt ETCDCTL_KEY=$P/peer.key; " +
-                     script},
+            .command = {"sh", "-c",
+                        "M=/etc/kubernetes/manifests; P=/etc/kubernetes/pki/etcd; " + script},
             .session = "mine"});
         run(sim::seconds(30));
         const shell::Sandbox* inside = cluster::findPod(world(), "default", pod).sandbox;

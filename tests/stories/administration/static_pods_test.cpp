@@ -77,7 +77,7 @@ private Q_SLOTS:
         story.type(plane, "sed -i s/Node,RBAC/AlwaysDeny/ $M/kube-apiserver.yaml",
                    "not read this change of kube-apiserver.yaml: --authorization-mode\n");
         story.type(plane, "echo 'maxPods: 1' >> /var/lib/kubelet/config.yaml",
-                   "not read /var/lib/kubelet");
+                   "not read this setting of the kubelet: maxPods\n");
         story.type(plane, "cp $M/etcd.yaml $M/etcd.yaml.bak", "names the same pod");
         story.type(plane, "echo '[' > $M/bad.yaml", "skips bad.yaml");
     }

@@ -70,7 +70,9 @@ private Q_SLOTS:
     void aShellOnAMachine() {
         openNew("newCourse");
         openTerminal();
-        type("ssh controlplane", "root@controlplane");
+        type("P=/etc/kubernetes/pki/etcd; export ETCDCTL_CACERT=$P/ca.crt "
+             "ETCDCTL_CERT=$P/server.crt ETCDCTL_KEY=$P/server.key; clear",
+             "root@controlplane");
         type("etcdctl member list -w table", "PEER ADDRS");
         shoot("etcdctl");
 
@@ -99,7 +101,9 @@ private Q_SLOTS:
     void aSnapshotIsRestoredByHand() {
         openNew("newCourse");
         openTerminal();
-        type("ssh controlplane", "root@controlplane");
+        type("P=/etc/kubernetes/pki/etcd; export ETCDCTL_CACERT=$P/ca.crt "
+             "ETCDCTL_CERT=$P/server.crt ETCDCTL_KEY=$P/server.key; clear",
+             "root@controlplane");
         stage_.act(
             cluster::ApplyObjects{{tests::Story::deployment("web", 2, "50m", "64Mi")}, "web"});
         stage_.wait(20);

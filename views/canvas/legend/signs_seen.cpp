@@ -23,15 +23,15 @@ namespace {
 using SeenKeys = std::set<std::string_view>;
 
 constexpr std::string_view keysByImportance[] = {
-    "Crown",       "Confirmed",     "Unconfirmed", "Conflicting", "Key",       "LostVisit",
-    "Missed",      "Unschedulable", "Failed",      "Troubled",    "Stopped",   "Unknown",
-    "FullQuota",   "NoEntry",       "PreVote",     "Vote",        "Hourglass", "Countdown",
-    "Timer",       "Version",       "Visit",       "Waiting",     "Starting",  "Running",
-    "Terminating", "Cordon",        "Taint",       "Request",     "Heartbeat", "Replication",
-    "Watch",       "Ready",         "Endpoint",    "Packet",      "Fence",     "Restarts",
-    "Requested",   "Used",          "Disk",        "Containers",  "Succeeded", "GridVolume",
-    "Quota",       "Ordinal",       "Flag",        "Spare",       "Handle",    "Reply",
-    "Switch"};
+    "Crown",       "Confirmed",     "Unconfirmed", "Conflicting", "Key",        "LostVisit",
+    "Missed",      "Unschedulable", "Failed",      "Troubled",    "Stopped",    "Unknown",
+    "FullQuota",   "NoEntry",       "PreVote",     "Vote",        "Hourglass",  "Countdown",
+    "Timer",       "Version",       "Visit",       "Waiting",     "Starting",   "Running",
+    "Terminating", "Cordon",        "Taint",       "Request",     "Heartbeat",  "Replication",
+    "Watch",       "Ready",         "Endpoint",    "Packet",      "Fence",      "Restarts",
+    "Assumed",     "Requested",     "Used",        "Disk",        "Containers", "Succeeded",
+    "GridVolume",  "Quota",         "Ordinal",     "Flag",        "Spare",      "Handle",
+    "Reply",       "Switch"};
 
 std::string_view keyOfLook(const cluster::PodPicture& pod) {
     using enum cluster::PodLook;
@@ -80,6 +80,7 @@ void seePods(SeenKeys& seen, const CanvasScene& scene) {
         seen.insert(keyOfLook(pod));
         if (picture.versionOf(pod) > 0) seen.insert("Version");
         if (restartsOf(pod) > 0) seen.insert("Restarts");
+        if (pod.assumption) seen.insert("Assumed");
         if (!pod.claims.empty() && !layout.grid()) seen.insert("Disk");
         if (pod.containers.size() > 1) seen.insert("Containers");
         if (signOf(pod) != PodSign::None)

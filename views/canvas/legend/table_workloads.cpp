@@ -107,6 +107,9 @@ std::vector<SignGroup> WorkloadSigns::groups() {
         {tr("Restarts"), tr("The red ring counts how often its containers were restarted."),
          pod(Ready, {}, [](auto& p) { p.containers = {{.name = {}, .restarts = 3}}; }), "Restarts",
          tr("was restarted")},
+        {tr("Assumed"), tr("The model does not know its program, and only assumes that it works."),
+         pod(Ready, {}, [](auto& p) { p.assumption = std::make_shared<cluster::Assumption>(); }),
+         "Assumed", tr("assumed to work")},
     };
 
     groups.push_back({tr("What a pod is"), {}});

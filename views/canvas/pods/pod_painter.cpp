@@ -71,7 +71,7 @@ public:
                        0};
         for (const bool bit :
              {style_.plain, style_.inGrid, style_.added, style_.old, style_.slotOnly, style_.dim,
-              pod_.running, pod_.onlyRunning, troubled(), pod_.claims.empty()})
+              pod_.running, pod_.onlyRunning, troubled(), pod_.claims.empty(), assumed()})
             key.last() = key.last() * 2 + bit;
         if (middle_ == Middle::Containers)
             for (const cluster::ContainerPicture& c : pod_.containers)
@@ -88,6 +88,7 @@ public:
         if (middle_ == Middle::Containers) drawContainers(d, pod_, {}, r_, style_.hue);
         if (middle_ == Middle::Core && !style_.slotOnly) drawCore(d);
         if (disk) drawDisk(d, {}, r_);
+        if (assumed()) drawAssumed(d, {}, r_);
         if (middle_ != Middle::Core && (troubled() || pod_.look == PodLook::Unknown)) drawAlarm(d);
     }
 
@@ -101,6 +102,9 @@ public:
 
 private:
     bool troubled() const { return pod_.trouble && !isOfResize(*pod_.trouble); }
+    bool assumed() const {
+        return pod_.assumption && pod_.running && r_ > 5 && !style_.slotOnly && !style_.plain;
+    }
     bool roomy() const { return r_ > 7.5; }
     bool solid() const { return pod_.look == PodLook::Ready && pod_.running; }
     QColor tint(double alpha) const {

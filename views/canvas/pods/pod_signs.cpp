@@ -129,6 +129,17 @@ void drawPlus(Drawing& d, QPointF at, double radius, const QColor& ink) {
              ink, std::max(1.0, radius * 0.11));
 }
 
+void drawAssumed(Drawing& d, QPointF at, double radius) {
+    const double size = std::clamp(0.3 * radius, 3.2, 8.0), half = 0.58 * size;
+    const QPointF centre = at + QPointF(size - radius, size - radius) * 0.95;
+    QPainterPath tilde(centre - QPointF(half, -0.15 * size));
+    tilde.cubicTo(centre + QPointF(-0.3 * half, -0.9 * size),
+                  centre + QPointF(0.3 * half, 0.9 * size), centre + QPointF(half, -0.15 * size));
+
+    d.dot(centre, size, d(Tone::Panel), d(Tone::InkSoft), 0.8);
+    d.stroke(tilde, d(Tone::Ink), std::max(0.9, 0.2 * size));
+}
+
 void drawDisk(Drawing& d, QPointF at, double radius) {
     const double half = radius * 0.66, flat = radius * 0.2, high = radius * 0.22;
     const QPointF top = at + QPointF(0, radius * 0.72);

@@ -35,6 +35,8 @@ int ordinalOf(const cluster::PodPicture& pod);
 void drawMark(Drawing& d, QPointF at, double radius, const QString& sign, const QColor& ink);
 void drawFlag(Drawing& d, QPointF at, double radius, const QColor& ink);
 void drawPlus(Drawing& d, QPointF at, double radius, const QColor& ink);
+// A tilde in the upper left corner: the pod is only assumed to work.
+void drawAssumed(Drawing& d, QPointF at, double radius);
 // The symbol of persistent storage, below the middle of a hexagon.
 void drawDisk(Drawing& d, QPointF at, double radius);
 // Returns whether the pod's ordinal or flag is drawn. An ordinal that would be too small to read is

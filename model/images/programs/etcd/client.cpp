@@ -1,4 +1,5 @@
 // etcdctl and etcdutl: chooses the command, and repeats its request until an answer or the timeout.
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "images/certificates.h"
 #include "images/programs/etcd/commands.h"
@@ -121,7 +122,8 @@ void warnOfApiVariable(System& system) {
 }
 
 int printHelp(System& system) {
-    system.out("[model] These commands of " + std::string(system.name()) + " are simulated:\n");
+    system.out(base::remark(MAQUETA_TEXT("Remarks", "These commands of {program} are simulated:"),
+                            {{"program", std::string(system.name())}}));
     for (const Command& command : commands()) {
         if (!offers(system, command)) continue;
         std::string line = "  " + std::string(command.name);
@@ -145,28 +147,37 @@ std::string certificateAt(System& system, const Invocation& call, const std::str
     return path.starts_with(pkiFolder) ? path.substr(pkiFolder.size()) : "";
 }
 
-// The request is answered all the same, so that scripts without these flags go on working.
-void warnOfCertificates(System& system, const Invocation& call) {
+// Returns the status with which etcdctl fails for its certificates, or 0.
+int checkCertificates(System& system, const Invocation& call) {
+    for (const char* flag : {"cert", "key", "cacert"})
+        if (const std::string path = call.options.value(flag);
+            !path.empty() && !system.files().stat(path))
+            return failWith(system, "open " + path + ": no such file or directory");
+
     const std::string certificate = certificateAt(system, call, "cert");
-    const bool plain = std::ranges::any_of(
+    const bool isPlain = std::ranges::any_of(
         call.endpoints, [](const std::string& url) { return url.starts_with("http://"); });
-    const char* wrong =
-        plain ? "--endpoints needs https://"
-        : certificateAt(system, call, "cacert") != "etcd/ca.crt" &&
-                !call.options.has("insecure-skip-tls-verify")
-            ? "--cacert does not name etcd's authority"
-        : !base::isListed(
-              certificate,
-              "etcd/server.crt etcd/peer.crt etcd/healthcheck-client.crt apiserver-etcd-client.crt")
-            ? "--cert does not name a certificate that etcd accepts"
-        : certificateAt(system, call, "key") != base::replaced(certificate, ".crt", ".key")
-            ? "--key does not name the key of --cert"
-            : nullptr;
-    if (!wrong) return;
+    const char* wrong = nullptr;
+    if (isPlain)
+        wrong = MAQUETA_TEXT("Remarks", "--endpoints needs https://");
+    else if (certificateAt(system, call, "cacert") != "etcd/ca.crt" &&
+             !call.options.has("insecure-skip-tls-verify"))
+        wrong = MAQUETA_TEXT("Remarks", "--cacert does not name etcd's authority");
+    else if (!base::isListed(certificate, "etcd/server.crt etcd/peer.crt "
+                                          "etcd/healthcheck-client.crt apiserver-etcd-client.crt"))
+        wrong = MAQUETA_TEXT("Remarks", "--cert does not name a certificate that etcd accepts");
+    else if (certificateAt(system, call, "key") != base::replaced(certificate, ".crt", ".key"))
+        wrong = MAQUETA_TEXT("Remarks", "--key does not name the key of --cert");
+    if (!wrong) return 0;
+
     const std::string folder = std::string(pkiFolder) + "etcd/";
-    system.err(std::string("[model] Warning: a real etcd would refuse this, because ") + wrong +
-               ". Use: --cacert=" + folder + "ca.crt --cert=" + folder +
-               "server.crt --key=" + folder + "server.key\n");
+    const int status = failWith(system, "context deadline exceeded");
+    system.err(
+        base::remark(MAQUETA_TEXT("Remarks", "etcd refuses this, because {why}. Use: {flags}"),
+                     {{"why", wrong},
+                      {"flags", "--cacert=" + folder + "ca.crt --cert=" + folder +
+                                    "server.crt --key=" + folder + "server.key"}}));
+    return status;
 }
 
 int start(System& system, const Command& command, shell::Options options) {
@@ -191,15 +202,19 @@ int start(System& system, const Command& command, shell::Options options) {
             call.endpoints.emplace_back(one);
     if (call.endpoints.empty()) call.endpoints = {"127.0.0.1:2379"};
     if (call.format() == "protobuf" || (call.format() == "fields" && command.name != "get"))
-        return system.unknown("this output format");
+        return system.unknown(MAQUETA_TEXT("Remarks", "this output format"));
     if (!base::isAmong(call.format(), {"simple", "table", "json", "fields"}))
         return failWith(system, "unsupported output format", badFeature);
     const auto timeout = shell::lengthOfTime(
         base::replaced(call.options.value("command-timeout", "5s"), "ms", "e-3"));
-    if (!timeout) return system.unknown("this --command-timeout");
+    if (!timeout) return system.unknown(MAQUETA_TEXT("Remarks", "this --command-timeout"));
     warnOfApiVariable(system);
-    if (command.asks != Command::Asks::NoEndpoint) warnOfCertificates(system, call);
-    const int status = command.prepare ? command.prepare(system, call) : 0;
+    // On the user's own computer, the answer says where to go.
+    const bool isOwnComputer =
+        system.inWindow() && !system.files().stat(pkiFolder) && !call.options.has("endpoints");
+    const bool needsCertificates = command.asks != Command::Asks::NoEndpoint && !isOwnComputer;
+    int status = needsCertificates ? checkCertificates(system, call) : 0;
+    if (status == 0 && command.prepare) status = command.prepare(system, call);
     return status != 0
                ? status
                : system.continueAs(std::make_unique<Client>(command, std::move(call), *timeout));
@@ -208,7 +223,7 @@ int start(System& system, const Command& command, shell::Options options) {
 int run(System& system) {
     const std::string program(system.name());
     if (system.environment().value("ETCDCTL_API") == "2" && isBefore36(system.etcdVersion()))
-        return system.unknown("version 2 of etcd's API");
+        return system.unknown(MAQUETA_TEXT("Remarks", "version 2 of etcd's API"));
     // The last is a flag of etcd itself, which write-ups pass by mistake. No command has it.
     shell::Options options(system, clientFlags + base::joined(commands(), " ", &Command::flags) +
                                        " initial-cluster-state:");
@@ -230,10 +245,14 @@ int run(System& system) {
         return start(system, command, options);
     }
     if (both == "snapshot restore" || both == "snapshot status")
-        return failWith(system, (options.has("data-dir") ? "unknown flag: --data-dir"
-                                                         : "unknown command \"" + words[1] +
-                                                               "\" for \"etcdctl snapshot\"") +
-                                    "\n[model] Since etcd 3.6 this is done with: etcdutl " + both);
+        return failWith(
+            system,
+            (options.has("data-dir")
+                 ? "unknown flag: --data-dir"
+                 : "unknown command \"" + words[1] + "\" for \"etcdctl snapshot\"") +
+                "\n[model] " +
+                base::fill(MAQUETA_TEXT("Remarks", "Since etcd 3.6 this is done with: {command}"),
+                           {{"command", "etcdutl " + both}}));
     if (exists(system, words[0])) return system.unknown(program + ' ' + both);
     return failWith(system, "unknown command \"" + words[0] + "\" for \"" + program + '"');
 }

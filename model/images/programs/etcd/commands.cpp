@@ -1,6 +1,7 @@
 #include "images/programs/etcd/commands.h"
 
 #include "base/bytes/base64.h"
+#include "base/sentence.h"
 #include "base/strings.h"
 
 namespace maqueta::images::etcd {
@@ -52,7 +53,8 @@ int prepareAdd(System& system, Invocation& call) {
     if (call.options.operands.size() > 1)
         return failWith(system, "too many arguments", badArguments);
     if (url.empty()) return failWith(system, "member peer urls not provided", badArguments);
-    if (base::contains(url, ',')) return system.unknown("a member with several peer URLs");
+    if (base::contains(url, ','))
+        return system.unknown(MAQUETA_TEXT("Remarks", "a member with several peer URLs"));
     if (const std::string wrong = peerUrlError(url); !wrong.empty()) return failWith(system, wrong);
     call.request.update({{"peer", url}, {"learner", call.flag("learner")}});
     return 0;

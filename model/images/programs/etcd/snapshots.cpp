@@ -1,5 +1,6 @@
 // The commands on snapshot files, which have Maqueta's format and not bbolt's.
 #include "base/bytes/base64.h"
+#include "base/sentence.h"
 #include "base/strings.h"
 #include "images/programs/etcd/commands.h"
 
@@ -148,7 +149,7 @@ int finishRestore(System& system, Invocation& call) {
                "\tinfo\tsnapshot/v3_snapshot.go:293\trestored snapshot\t{\"path\": " +
                base::jsonText(snapshot) + ", \"data-dir\": " + base::jsonText(folder) + "}\n");
     if (const std::string warning = call.answers.front().value("warning", ""); !warning.empty())
-        system.err("[model] Warning: " + warning + '\n');
+        system.err(base::warningRemark(warning));
     return 0;
 }
 

@@ -1,3 +1,4 @@
+#include "base/sentence.h"
 #include "shell/applets/awk/script.h"
 #include "shell/applets/conversion.h"
 #include "shell/applets/tools.h"
@@ -44,7 +45,8 @@ private:
         Words& operands = options_.operands;
         if (operands.empty()) return missingOperand(system);
         std::optional<AwkScript> read = readAwk(system, operands.front());
-        if (!read) return system.unknown("the awk script " + operands.front());
+        if (!read)
+            return system.unknown(MAQUETA_TEXT("Remarks", "the awk script ") + operands.front());
         script_ = std::make_shared<const AwkScript>(std::move(*read));
         operands.erase(operands.begin());
         variables_ = {{"FS", Value::ofText(unescaped(options_.value("F", " ")))},

@@ -1,4 +1,5 @@
 // Tools that create, copy, move and remove files, and change their permissions.
+#include "base/sentence.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
 
@@ -72,7 +73,7 @@ int touchOne(System& system, const Options& options, const std::string& path) {
     if (options.has("c") && !files.stat(path)) return 0;
     const auto when =
         readDate(options.value("d", "now"), options.has("d") ? sim::unixSeconds(system.date()) : 0);
-    if (!when) return system.unknown("the date " + options.value("d"));
+    if (!when) return system.unknown(MAQUETA_TEXT("Remarks", "the date ") + options.value("d"));
     Errno why = files.touch(path);
     if (why == Errno::None && options.has("d"))
         why = files.setModified(path, sim::fromUnixSeconds(*when));
@@ -85,7 +86,7 @@ int makeFolder(System& system, const Options& options, const std::string& path) 
     if (!mode) return invalidMode(system, options.value("m"));
     if (options.has("p") && isFolder(files, path)) return 0;
     if (options.has("p") && options.has("v") && !isFolder(files, folderOf(path)))
-        return system.unknown("mkdir -v of several levels");
+        return system.unknown(MAQUETA_TEXT("Remarks", "mkdir -v of several levels"));
     Errno why = options.has("p") ? files.makeDirectories(path) : files.makeDirectory(path);
     if (why == Errno::None && options.has("m")) why = files.setMode(path, *mode);
     if (why == Errno::None && options.has("v"))
@@ -204,7 +205,7 @@ Early checkCopy(System& system, const Options& options, const std::string& sourc
     const std::string here = files.plainPath(source);
     const std::string there = files.plainPath(target);
     if (!isGnu(system) && source != target && isWithin(there, here))
-        return system.unknown("a copy into itself");
+        return system.unknown(MAQUETA_TEXT("Remarks", "a copy into itself"));
     if (here == there)
         return system.fail(concat({"'", source, "' and '", target, "' are the same file"}));
     if (folder && isWithin(there, here))
@@ -234,7 +235,7 @@ int copyTree(System& system, const Options& options, const std::string& source,
         const bool leadsToFolder = one.stat.type == FileType::Link && isFolder(files, one.path);
         const bool entersLink = leadsToFolder && options.has("L");
         if (bytes > 4 * limits::treeBytes || (entersLink && links-- <= 0))
-            return system.unknown("so large a copy");
+            return system.unknown(MAQUETA_TEXT("Remarks", "so large a copy"));
 
         status = std::max(status, entersLink ? copyTree(system, options, one.path, to, 0)
                                              : copyEntry(system, options, one, to));
@@ -264,7 +265,7 @@ int moveOne(System& system, const Options& options, const std::string& source) {
 }
 
 int linkOne(System& system, const Options& options, const std::string& source) {
-    if (!options.has("s")) return system.unknown("hard links");
+    if (!options.has("s")) return system.unknown(MAQUETA_TEXT("Remarks", "hard links"));
     const std::optional<std::string> target = targetOf(system, options, source);
     if (!target) return 1;
     FileSystem files = system.files();
@@ -318,12 +319,16 @@ int resizeOne(System& system, const Options& options, const std::string& path) {
     if (!allocates && !options.has("s")) return missingOperand(system);
     const std::string given = options.value(allocates ? "l" : "s");
     const std::optional<std::int64_t> size = sizeInBytes(given);
-    if (!size) return system.unknown("the size " + given);
-    if (*size > limits::treeBytes)
-        return allocates
-                   ? complain(system, {"fallocate '%'", "fallocate failed"}, path, Errno::NoSpace)
-                   : system.unknown("files with holes");
+    if (!size) return system.unknown(MAQUETA_TEXT("Remarks", "the size ") + given);
     FileSystem files = system.files();
+    if (*size >= limits::allocatedBytes && allocates)
+        if (const Errno why = files.allocate(path, *size);
+            why != Errno::Invalid || *size > limits::treeBytes)
+            return complain(system, {"fallocate '%'", "fallocate failed"}, path,
+                            why == Errno::Invalid ? Errno::NoSpace : why);
+    if (*size > limits::treeBytes)
+        return system.unknown(MAQUETA_TEXT("Remarks", "files with holes"));
+
     if (options.has("c") && !files.stat(path)) return 0;
     std::string bytes = files.read(path).value;
     bytes.resize(std::max(static_cast<std::size_t>(*size), allocates ? bytes.size() : 0));

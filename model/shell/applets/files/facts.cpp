@@ -1,5 +1,6 @@
 // Tools that report on files, their names and their disks.
 #include "base/hash.h"
+#include "base/sentence.h"
 #include "shell/applets/conversion.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
@@ -60,7 +61,8 @@ int describe(System& system, const Options& options, const std::string& path) {
         "  File: %N\n  Size: %-10s\tBlocks: %-10b IO Block: 4096   %F\n"
         "Device: 801h/2049d\tInode: %-10i  Links: %h\n"
         "Access: (%04a/%A)  Uid: (%5u/%8U)   Gid: (%5g/%8G)\nAccess: %x\nModify: %y\nChange: %z");
-    if (format.size() > limits::pathBytes) return system.unknown("so long a format");
+    if (format.size() > limits::pathBytes)
+        return system.unknown(MAQUETA_TEXT("Remarks", "so long a format"));
 
     const StatSubject subject{files, path, *file, Accounts::users(system),
                               Accounts::groups(system)};
@@ -213,7 +215,8 @@ int df(System& system) {
 }
 
 int mount(System& system) {
-    if (system.args().size() > 1) return system.unknown("mount with arguments");
+    if (system.args().size() > 1)
+        return system.unknown(MAQUETA_TEXT("Remarks", "mount with arguments"));
     for (const DiskUse& disk : system.files().disks())
         system.out(
             concat({deviceOf(disk).first, " on ", disk.mountPoint, " type ", deviceOf(disk).second,

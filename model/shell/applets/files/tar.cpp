@@ -1,4 +1,5 @@
 // tar writes the archives of GNU tar, and also reads those of POSIX, which kubectl cp sends.
+#include "base/sentence.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
 
@@ -175,7 +176,7 @@ private:
                     groups.nameOf(one.stat.gid)};
                 addFile(system, archive, one, std::move(member));
                 if (archive.size() > limits::textBytes - limits::pipeBytes)
-                    return system.unknown("so large an archive");
+                    return system.unknown(MAQUETA_TEXT("Remarks", "so large an archive"));
             }
         }
         return writeArchive(system, std::move(archive));

@@ -1,4 +1,5 @@
 // Loops call date and sleep every second, so their plain forms read no options.
+#include "base/sentence.h"
 #include "shell/applets/tools.h"
 
 namespace maqueta::shell::tools {
@@ -70,7 +71,7 @@ int date(System& system) {
     const Options options(
         system, "u|utc|universal R|rfc-2822|rfc-email I|iso-8601? rfc-3339: d|date: r: s|set:");
     if (!options) return options.status;
-    if (shifted && !options.has("u")) return system.unknown("time zones");
+    if (shifted && !options.has("u")) return system.unknown(MAQUETA_TEXT("Remarks", "time zones"));
     if (options.has("s"))
         return complain(system, {"can't set date", "cannot set date"}, {}, Errno::NotPermitted);
     if (!options.operands.empty() && !options.operands[0].starts_with('+'))
@@ -78,7 +79,8 @@ int date(System& system) {
     std::int64_t nanos = (now - sim::fromUnixSeconds(seconds)).ns;
     if (options.has("d")) {
         const std::optional<std::int64_t> named = readDate(options.value("d"), seconds);
-        if (!named) return system.unknown("the date " + options.value("d"));
+        if (!named)
+            return system.unknown(MAQUETA_TEXT("Remarks", "the date ") + options.value("d"));
         seconds = *named, nanos = 0;
     } else if (options.has("r")) {
         const Expected<Stat> file = system.files().stat(options.value("r"));

@@ -1,4 +1,5 @@
 // Tools that list processes, and find and signal them by name.
+#include "base/sentence.h"
 #include "shell/applets/pattern.h"
 #include "shell/applets/tools.h"
 #include "shell/sh/builtins/builtins.h"
@@ -136,7 +137,8 @@ int pgrep(System& system) {
 
     const std::string spelled = translated(options.operands[0], Syntax::Extended);
     const Pattern pattern(system, options.has("x") ? "^(?:" + spelled + ")$" : spelled);
-    if (!pattern) return system.unknown("the expression " + options.operands[0]);
+    if (!pattern)
+        return system.unknown(MAQUETA_TEXT("Remarks", "the expression ") + options.operands[0]);
 
     std::vector<ProcessInfo> found = system.processes();
     std::erase_if(found, [&](const ProcessInfo& one) {

@@ -1,4 +1,5 @@
 // Tools that run other programs.
+#include "base/sentence.h"
 #include "shell/applets/table.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
@@ -29,7 +30,7 @@ private:
         const bool byLine = options_.has("I");
         const bool readsQuotes = isGnu(system) || !byLine;
         if (!byNull && isAmong('\0', bytes))
-            return quit(system.unknown("a null byte without xargs -0"));
+            return quit(system.unknown(MAQUETA_TEXT("Remarks", "a null byte without xargs -0")));
 
         for (const char c : bytes) {
             if (c == '\0' && !inItem_ && readsQuotes) items_.emplace_back();
@@ -60,7 +61,9 @@ private:
 
     Next finish(System& system) override {
         if (child_.runs(system)) return Next::wait();
-        if (quote_) return Next::exit(system.unknown("an unmatched quote in xargs"));
+        if (quote_)
+            return Next::exit(
+                system.unknown(MAQUETA_TEXT("Remarks", "an unmatched quote in xargs")));
         if (!ran_ && !isGnu(system) && !options_.has("0")) std::erase(items_, "");
         if (child_.status == 255)
             return Next::exit(system.fail(command_[0] + ": exited with status 255; aborting", 124));
@@ -73,7 +76,7 @@ private:
             for (std::string& word : args) {
                 word = withReplaced(word, options_.value("I"), items_[done_]);
                 if ((size += word.size()) > limits::textBytes)
-                    return Next::exit(system.unknown("so long a command"));
+                    return Next::exit(system.unknown(MAQUETA_TEXT("Remarks", "so long a command")));
             }
             system.charge(static_cast<std::int64_t>(size) / limits::bytesPerStep);
             ++done_;
@@ -243,10 +246,11 @@ int chroot(System& system) {
     if (why != Errno::None)
         return system.fail(withReason("can't change root directory to '" + root + "'", why));
     if (!system.enterMachine(root))
-        return system.unknown("chroot, except to a writable mount of the node's root");
+        return system.unknown(
+            MAQUETA_TEXT("Remarks", "chroot, except to a writable mount of the node's root"));
     return become(system,
                   options.operands.size() > 1 ? wordsFrom(options.operands, 1) : Words{"/bin/sh"},
-                  system.environment());
+                  system.withMachineVariables(system.environment()));
 }
 
 int busybox(System& system) {

@@ -1,6 +1,7 @@
 // Tools that encode, checksum, dump and copy bytes.
 #include "base/bytes/base64.h"
 #include "base/bytes/digest.h"
+#include "base/sentence.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
 
@@ -17,7 +18,7 @@ int codeBase64(System& system, const Options& options, const Sources& sources) {
         if (!plain && !std::ranges::all_of(sources[0].bytes, [](char c) {
                 return base::isLetter(c) || isDigit(c) || isAmong(c, "+/\n");
             }))
-            return system.unknown("such input of base64");
+            return system.unknown(MAQUETA_TEXT("Remarks", "such input of base64"));
         if (!plain) return complain(system, {"truncated input", "invalid input"});
         system.out(*plain);
         return 0;
@@ -48,7 +49,8 @@ int dump(System& system, const Options& options, const Sources& sources,
     constexpr std::size_t perRow = 16;
     const std::string bytes = base::joined(sources, "", &Source::bytes);
     std::string out;
-    if (bytes.size() > limits::textBytes / 8) return system.unknown("so long a dump");
+    if (bytes.size() > limits::textBytes / 8)
+        return system.unknown(MAQUETA_TEXT("Remarks", "so long a dump"));
     bool starred = false;
     for (std::size_t from = 0; from < bytes.size(); from += perRow) {
         const std::string row = bytes.substr(from, perRow);
@@ -81,7 +83,7 @@ int dumpAsOd(System& system, const Options& options, const Sources& sources) {
 }
 
 int dumpAsHex(System& system, const Options& options, const Sources& sources) {
-    if (!options.has("C")) return system.unknown("hexdump without -C");
+    if (!options.has("C")) return system.unknown(MAQUETA_TEXT("Remarks", "hexdump without -C"));
     return dump(system, options, sources, [](std::size_t offset, std::string_view bytes) {
         std::string row = inRadix(offset, 16, 8), plain;
         if (bytes.empty()) return offset > 0 ? row : "";
@@ -151,11 +153,28 @@ private:
         if (!openIfNamed(system, source_, OpenMode::Read, from_)) return 1;
         if (!openIfNamed(system, target_, OpenMode::Truncate, to_)) return 1;
 
+        began_ = system.now();
+        if (Early done = fillDisk(system)) return done;
+
         // A large block counts as memory in use, because courses run dd to exceed a memory limit.
         if (block_ > 1 << 20) system.use(0, block_);
         if (blocksToCopy_ && source_ == "/dev/zero" && target_ == "/dev/null") copied_ = wanted_;
-        began_ = system.now();
         return {};
+    }
+
+    // Returns nothing unless a large file of nothing in particular goes to a machine's disk.
+    Early fillDisk(System& system) {
+        const bool isEndless = base::isListed(source_, "/dev/zero /dev/urandom /dev/random");
+        if (!isEndless || target_.empty() || wanted_ < limits::allocatedBytes) return {};
+
+        const Errno why = system.files().allocate(target_, wanted_);
+        if (why == Errno::Invalid) return {};
+
+        copied_ = system.files().stat(target_)->size;
+        const int status =
+            complain(system, {"error writing '%'", "error writing '%'"}, target_, why) ? 1 : 0;
+        report(system, status);
+        return status;
     }
 
     Next work(System& system) override {

@@ -1,4 +1,5 @@
 // diff and cmp compare two files.
+#include "base/sentence.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
 
@@ -66,7 +67,8 @@ int showDifferences(System& system, const Options& options, const Sources& files
     constexpr std::size_t mostCells = 4 << 20;
     if (options.operands.size() != 2) return missingOperand(system), compareTrouble;
     for (const std::string& name : options.operands)
-        if (isFolder(system.files(), name)) return system.unknown("diff of folders");
+        if (isFolder(system.files(), name))
+            return system.unknown(MAQUETA_TEXT("Remarks", "diff of folders"));
     if (files.size() != 2) return compareTrouble;
     if (files[0].bytes == files[1].bytes) return 0;
     if (options.has("q")) {
@@ -75,7 +77,7 @@ int showDifferences(System& system, const Options& options, const Sources& files
     }
     const Pieces a = linesWithFeeds(files[0].bytes), b = linesWithFeeds(files[1].bytes);
     if (a.size() * b.size() > mostCells || a.size() * files[1].bytes.size() > 256 * mostCells)
-        return system.unknown("so long a diff");
+        return system.unknown(MAQUETA_TEXT("Remarks", "so long a diff"));
     system.charge(std::ssize(a) * std::ssize(b) / limits::bytesPerStep);
     const std::vector<Edit> edits = editsBetween(a, b);
     const bool unified = options.has("u") || !isGnu(system);
@@ -96,7 +98,8 @@ int showDifferences(System& system, const Options& options, const Sources& files
 }
 
 int compareBytes(System& system, const Options& options, const Sources& files) {
-    if (options.operands.size() != 2) return system.unknown("cmp without two files");
+    if (options.operands.size() != 2)
+        return system.unknown(MAQUETA_TEXT("Remarks", "cmp without two files"));
     if (files.size() != 2) return compareTrouble;
     const std::string &a = files[0].bytes, &b = files[1].bytes;
     if (a == b || options.has("s")) return a == b ? 0 : 1;

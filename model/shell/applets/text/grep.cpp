@@ -1,3 +1,4 @@
+#include "base/sentence.h"
 #include "shell/applets/pattern.h"
 #include "shell/applets/tools.h"
 
@@ -106,7 +107,7 @@ private:
 
         // Real greps disagree on whether -w matches an empty word, so that is not supported.
         if (pattern_ && !(options_.has("w") && pattern_.matches(system, ""))) return {};
-        return system.unknown("the expression " + joined(*expressions));
+        return system.unknown(MAQUETA_TEXT("Remarks", "the expression ") + joined(*expressions));
     }
 
     bool wants(System& system) override {

@@ -1,4 +1,5 @@
 // Tools that count, repeat and calculate.
+#include "base/sentence.h"
 #include "shell/applets/pattern.h"
 #include "shell/applets/rare_uses.h"
 #include "shell/applets/tools.h"
@@ -50,7 +51,8 @@ private:
             std::string digits = word + std::string(decimals_, '0');
             digits.resize(digits.size() - decimalsOf(word));
             std::erase(digits, '.');
-            if (digits.size() > mostDigits) return system.unknown("seq with " + word);
+            if (digits.size() > mostDigits)
+                return system.unknown(MAQUETA_TEXT("Remarks", "seq with ") + word);
             const std::optional<std::int64_t> number = wholeNumber(digits);
             if (!number || word.empty()) return invalidNumber(system, word);
             numbers.push_back(*number);
@@ -143,7 +145,7 @@ private:
     std::string match(const std::string& text, const std::string& expression) {
         const Pattern pattern(system_, "^(?:" + translated(expression, Syntax::Basic) + ")");
         if (!pattern) {
-            status_ = system_.unknown("the expression " + expression);
+            status_ = system_.unknown(MAQUETA_TEXT("Remarks", "the expression ") + expression);
             return {};
         }
         const std::vector<Pieces> found = pattern.find(system_, text);

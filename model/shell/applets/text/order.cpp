@@ -1,4 +1,5 @@
 // Tools that reorder lines.
+#include "base/sentence.h"
 #include "shell/applets/tools.h"
 
 #include <cmath>
@@ -129,7 +130,7 @@ int sortLines(System& system, const Options& options, const Sources& sources) {
     };
 
     Pieces lines = allLines(system, sources);
-    if (isTooMuchToSort(lines)) return system.unknown("so much to sort");
+    if (isTooMuchToSort(lines)) return system.unknown(MAQUETA_TEXT("Remarks", "so much to sort"));
     std::stable_sort(lines.begin(), lines.end(), [&](auto a, auto b) { return compare(a, b) < 0; });
     if (breaksTies) keys.pop_back();
     if (options.has("u"))
@@ -164,7 +165,8 @@ private:
         if (ends.size() != 2 || !low || !high || *high < *low || *high == INT64_MAX)
             return system.fail("bad range '" + range + "'");
         const std::int64_t count = *high - *low + 1;
-        if (std::min(count, most_) > mostNumbers) return system.unknown("so many numbers");
+        if (std::min(count, most_) > mostNumbers)
+            return system.unknown(MAQUETA_TEXT("Remarks", "so many numbers"));
         first_ = *low;
         return shuffle(system, count);
     }

@@ -1,3 +1,4 @@
+#include "base/sentence.h"
 #include "shell/applets/pattern.h"
 #include "shell/applets/tools.h"
 #include "shell/limits.h"
@@ -208,11 +209,11 @@ private:
         }
         const Syntax syntax = options_.has("E") ? Syntax::Extended : Syntax::Basic;
         if (script.size() > longestScript || !SedReader(system, script, syntax).read(commands_))
-            return system.unknown("the sed script " + script);
+            return system.unknown(MAQUETA_TEXT("Remarks", "the sed script ") + script);
         inPlace_ = options_.has("i");
         if (inPlace_ && options_.operands.empty()) return missingOperand(system);
         if (options_.operands.size() > 1 && base::findBy(commands_, &SedCommand::letter, 'q'))
-            return system.unknown("sed's q with several files");
+            return system.unknown(MAQUETA_TEXT("Remarks", "sed's q with several files"));
         for (const SedCommand& one : commands_)
             looksAhead_ |=
                 one.from.kind == SedAddress::Kind::Last || one.to.kind == SedAddress::Kind::Last;
@@ -363,7 +364,7 @@ private:
             if ((work_ += cost) > mostWork ||
                 held + edited_.size() + appended_.size() + out_.size() > limits::textBytes) {
                 ended_ = true;
-                return quit(system.unknown("so much work for sed"));
+                return quit(system.unknown(MAQUETA_TEXT("Remarks", "so much work for sed")));
             }
             SedCommand& command = commands_[at_++];
             if (selects(system, command, last) == command.negated) {

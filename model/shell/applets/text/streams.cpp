@@ -1,4 +1,6 @@
 // Filters that pass their input on as it arrives.
+#include "base/sentence.h"
+#include "base/terminal/paging.h"
 #include "shell/applets/tools.h"
 #include "shell/sh/wildcard.h"
 
@@ -7,6 +9,20 @@
 
 namespace maqueta::shell::tools {
 namespace {
+
+class Less final : public Cloned<Less, Filter> {
+public:
+    Less() : Cloned("E F i I N r R S X") {}
+
+private:
+    void take(System& system, std::string_view bytes) override {
+        if (!std::exchange(hasBegun_, true) && system.isTerminal(1))
+            system.out({&base::pagingMark, 1});
+        system.out(bytes);
+    }
+
+    bool hasBegun_ = false;
+};
 
 class Cat final : public Cloned<Cat, Filter> {
 public:
@@ -89,7 +105,7 @@ private:
             };
             if (first < 1 || last < first || ranges_.size() == mostRanges ||
                 (unit == 'f' && std::ranges::any_of(ranges_, overlaps)))
-                return system.unknown("cut with the list " + list);
+                return system.unknown(MAQUETA_TEXT("Remarks", "cut with the list ") + list);
             ranges_.emplace_back(first, last);
         }
         byFields_ = unit == 'f';
@@ -281,6 +297,9 @@ private:
 
 Started cat() {
     return started<Cat>();
+}
+Started less() {
+    return started<Less>();
 }
 Started tee() {
     return started<Tee>();

@@ -41,7 +41,7 @@ constexpr auto builtinRows = std::to_array<Builtin>({
     {"getopts", runGetopts},
     {"hash", runType},
     {"help", nullptr, Dialect::Ash},
-    {"history", nullptr, Dialect::Ash},
+    {"history", runHistory, Dialect::Ash},
     {"jobs", runJobs},
     {"kill", runKill},
     {"let", runLet, Dialect::Ash},

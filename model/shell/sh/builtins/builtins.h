@@ -60,6 +60,7 @@ int runEval(Invocation& call);
 int runDot(Invocation& call);
 int runExec(Invocation& call);
 int runType(Invocation& call);
+int runHistory(Invocation& call);
 int runAlias(Invocation& call);
 int runUnalias(Invocation& call);
 std::string scriptAt(Interpreter& shell, const std::string& path);

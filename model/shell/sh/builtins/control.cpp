@@ -1,4 +1,5 @@
 // Builtins that decide what runs next, or tell what a name would run.
+#include "base/sentence.h"
 #include "shell/applets/words.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
@@ -110,7 +111,7 @@ std::string scriptAt(Interpreter& shell, const std::string& path) {
     }
     if (file) shell.system.close(*file);
     if (input.error == Errno::None && !input.ended)
-        throw Unknown{"a script that is so long, or comes through a pipe"};
+        throw Unknown{MAQUETA_TEXT("Remarks", "a script that is so long, or comes through a pipe")};
     if (input.error == Errno::None && script.starts_with("\177ELF"))
         throw Failure{path + ": cannot execute binary file", 126};
     if (input.error == Errno::None) return script;
@@ -133,12 +134,35 @@ int runDot(Invocation& call) {
         if (found && found->type == FileType::Regular) path = pathIn(folder, path);
     }
     if (shell.dash() && !isOneOf('/', path)) throw Failure{path + ": not found"};
-    std::string script = scriptAt(shell, path);
+
+    // What <(...) prints has yet to come.
+    const Expected<int> pipe =
+        path.starts_with("/dev/fd/") ? call.system.open(path, OpenMode::Read) : Errno::NoEntry;
+    std::string script = pipe ? "" : scriptAt(shell, path);
     const bool hasArguments = call.args.size() > 2 && !shell.dash();
     shell.becomeCaller(hasArguments ? std::optional(wordsFrom(call.args, 2)) : std::nullopt);
     shell.context.file = path;
-    shell.read(Script::Origin::Dot, std::move(script), 1);
+    shell.read(Script::Origin::Dot, std::move(script), 1, pipe ? *pipe : 0);
     return shell.context.status;
+}
+
+int runHistory(Invocation& call) {
+    constexpr std::size_t numberWidth = 5;
+    const Flags flags(call, "c");
+    if (flags.has('c')) call.shell->context.history = {};
+
+    const Words& lines = *call.shell->context.history;
+    const std::size_t wanted =
+        flags.operands.empty() ? lines.size() : std::size_t(countIn(call, flags.operands[0]));
+    std::string text;
+    for (std::size_t i = lines.size() - std::min(wanted, lines.size()); i < lines.size(); ++i) {
+        const std::string number = std::to_string(i + 1);
+        text.append(numberWidth - number.size(), ' ')
+            .append(number)
+            .append("  ")
+            .append(lines[i]) += '\n';
+    }
+    return call.print(text);
 }
 
 int runExec(Invocation& call) {

@@ -1,4 +1,5 @@
 // Builtins that change variables, arguments and settings.
+#include "base/sentence.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
 
@@ -66,7 +67,7 @@ std::string declarationOf(const Invocation& call, const Variable& variable) {
                    .append(variable.value ? '=' + singleQuoted(*variable.value, call.dialect)
                                           : "") +
                '\n';
-    if (!variable.others->empty()) throw Unknown{"declare -p of an array"};
+    if (!variable.others->empty()) throw Unknown{MAQUETA_TEXT("Remarks", "declare -p of an array")};
     std::string line = std::string("declare -") + (variable.integer ? "i" : "") +
                        (variable.readOnly ? "r" : "") + (variable.exported ? "x" : "");
     line.append(line.ends_with('-') ? "- " : " ").append(variable.name);

@@ -1,4 +1,5 @@
 // echo and printf.
+#include "base/sentence.h"
 #include "shell/applets/conversion.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
@@ -75,7 +76,7 @@ private:
             char* end = nullptr;
             errno = 0;
             const std::int64_t value = std::strtoll(digits.c_str(), &end, 0);
-            if (errno == ERANGE) throw Unknown{"printf with " + digits};
+            if (errno == ERANGE) throw Unknown{MAQUETA_TEXT("Remarks", "printf with ") + digits};
             rest.remove_prefix(static_cast<std::size_t>(end - digits.data()));
             return value;
         });

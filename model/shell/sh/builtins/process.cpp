@@ -1,4 +1,5 @@
 // Builtins for the shell's process: its working directory, signals and jobs.
+#include "base/sentence.h"
 #include "shell/applets/tool.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/syntax/escapes.h"
@@ -177,7 +178,7 @@ int runUmask(Invocation& call) {
                                          "-", ""));
     }
     const std::string& mode = flags.operands[0];
-    if (!isDigit(mode[0])) throw Unknown{"umask with letters"};
+    if (!isDigit(mode[0])) throw Unknown{MAQUETA_TEXT("Remarks", "umask with letters")};
     const auto wanted = base::wholeNumber<std::uint16_t>(mode, 8);
     if (!wanted) throw Failure{"illegal mode: " + mode, call.bash() ? 1 : 2};
     call.system.setUmask(*wanted);

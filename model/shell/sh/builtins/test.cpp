@@ -1,4 +1,5 @@
 // test, [ and the [[ of ash, which is a command like any other.
+#include "base/sentence.h"
 #include "shell/applets/pattern.h"
 #include "shell/sh/builtins/builtins.h"
 #include "shell/sh/wildcard.h"
@@ -61,7 +62,8 @@ private:
         return holds;
     }
     bool primary(int depth) {
-        if (depth > bounds::nesting) throw Unknown{"a test that is nested so deeply"};
+        if (depth > bounds::nesting)
+            throw Unknown{MAQUETA_TEXT("Remarks", "a test that is nested so deeply")};
         if (words_.size() > 2 && isBinary(words_[1])) return binary();
         if (words_.size() > 1 && skip("!")) return !primary(depth + 1);
         if (skip("(")) {
@@ -186,7 +188,7 @@ int runTest(Invocation& call) {
 bool searchRegex(System& system, const std::string& subject, const std::string& regex,
                  Words& groups) {
     const tools::Pattern pattern(system, tools::translated(regex, tools::Syntax::Extended));
-    if (!pattern) throw Unknown{"the regular expression " + regex};
+    if (!pattern) throw Unknown{MAQUETA_TEXT("Remarks", "the regular expression ") + regex};
     for (const tools::Pieces& match : pattern.find(system, subject))
         groups.assign(match.begin(), match.end());
     return !groups.empty();

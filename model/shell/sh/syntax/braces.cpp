@@ -1,4 +1,5 @@
 // Bash makes several words of a{b,c} and {1..5} before it expands anything else.
+#include "base/sentence.h"
 #include "shell/sh/syntax/tree.h"
 
 #include <algorithm>
@@ -91,7 +92,7 @@ BraceGroup readBraceGroup(const Symbols& word, std::size_t open, Meter& meter) {
 }
 
 void expandBraces(const Symbols& word, std::vector<Symbols>& into, Meter& meter, int depth) {
-    if (depth > bounds::nesting) throw Unknown{"so many braces"};
+    if (depth > bounds::nesting) throw Unknown{MAQUETA_TEXT("Remarks", "so many braces")};
     meter.spend(sizeof(Part) + word.size() * sizeof(char32_t));
 
     for (std::size_t open = word.find('{'); open != Symbols::npos;

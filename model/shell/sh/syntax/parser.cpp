@@ -1,6 +1,8 @@
 // The grammar of commands.
 #include "shell/sh/syntax/parser.h"
 
+#include "base/sentence.h"
+
 #include <algorithm>
 
 namespace maqueta::shell::sh {
@@ -233,7 +235,7 @@ NodeRef Parser::arithmetic(char closer) {
     if (skipChar(closer) && (closer == ';' || skipChar(')'))) return node;
     if (peekChar() < 0) unterminated(')');
     if (closer == ';') refuse("arithmetic expression required");
-    throw Unknown{"(( as the start of two subshells"};
+    throw Unknown{MAQUETA_TEXT("Remarks", "(( as the start of two subshells")};
 }
 
 // && binds more tightly than || here, unlike between commands.
@@ -377,7 +379,7 @@ NodeRef Parser::simple() {
     if (onlyWords && node->words.empty()) unexpected();
     const bool negatesPattern =
         bash() && sees("(") && !node->words.empty() && node->words.back().bare() == "!";
-    if (negatesPattern) throw Unknown{"extended patterns"};
+    if (negatesPattern) throw Unknown{MAQUETA_TEXT("Remarks", "extended patterns")};
 
     const bool mayNameFunction = onlyWords && node->words.size() == 1;
     if (mayNameFunction && skip("(")) {

@@ -2,6 +2,7 @@
 // the next is read. It throws a Failure at a syntax error.
 #pragma once
 
+#include "base/sentence.h"
 #include "shell/sh/syntax/tree.h"
 
 #include <functional>
@@ -64,7 +65,8 @@ private:
     class Deeper {
     public:
         explicit Deeper(Parser& parser) : depth_(++parser.depth_) {
-            if (depth_ > bounds::nesting) throw Unknown{"a script that is nested so deeply"};
+            if (depth_ > bounds::nesting)
+                throw Unknown{MAQUETA_TEXT("Remarks", "a script that is nested so deeply")};
         }
         Deeper(const Deeper&) = delete;
         Deeper& operator=(const Deeper&) = delete;

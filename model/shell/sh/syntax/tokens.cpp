@@ -1,4 +1,5 @@
 // Splits a script into tokens, and formats the parser's errors.
+#include "base/sentence.h"
 #include "shell/sh/syntax/parser.h"
 
 #include <algorithm>
@@ -52,7 +53,7 @@ int Parser::rawChar(std::size_t ahead) {
         return static_cast<unsigned char>(inserted_[inserted_.size() - 1 - ahead]);
     const std::size_t place = at_ + ahead - inserted_.size();
     if (place >= script_.size() && more_) script_ = more_();
-    if (place > bounds::scriptBytes) throw Unknown{"so long a command"};
+    if (place > bounds::scriptBytes) throw Unknown{MAQUETA_TEXT("Remarks", "so long a command")};
     return place < script_.size() ? static_cast<unsigned char>(script_[place]) : -1;
 }
 

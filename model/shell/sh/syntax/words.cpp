@@ -1,4 +1,5 @@
 // Parses the inside of a word: quotes and `$` expansions.
+#include "base/sentence.h"
 #include "shell/sh/syntax/escapes.h"
 #include "shell/sh/syntax/parser.h"
 
@@ -91,7 +92,7 @@ Word Parser::readWord() {
     for (;;) {
         readParts(word, Within::Nothing, wordEnds);
         if (bash() && rawChar() == '(' && bareEndOf(word, "?*+@!") && word.bare() != "!")
-            throw Unknown{"extended patterns"};
+            throw Unknown{MAQUETA_TEXT("Remarks", "extended patterns")};
         if (dash() || !isOneOf(rawChar(), "<>") || rawChar(1) != '(') break;
         const Part::Kind kind = takeChar() == '<' ? Part::Kind::ReadFrom : Part::Kind::WriteTo;
         takeChar();
@@ -183,7 +184,8 @@ void Parser::readDollar(Word& word, Within within) {
                 {.kind = Part::Kind::Command, .quoted = quoted, .body = readSubstitution()});
         addWithOperands(word, {Part::Kind::Arithmetic, quoted}, readArithmetic(")"));
         if (skipChar(')') && skipChar(')')) return;
-        if (bash() && peekChar() >= 0) throw Unknown{"$(( as the start of a subshell"};
+        if (bash() && peekChar() >= 0)
+            throw Unknown{MAQUETA_TEXT("Remarks", "$(( as the start of a subshell")};
         unterminated(')');
     }
     if (bash() && skipChar('[')) {
