@@ -85,9 +85,8 @@ void MainWindow::compose() {
     connect(w.canvas, &views::CanvasView::dragExplained, w.caption,
             &views::CaptionStrip::setDragLabel);
     connect(w.caption, &views::CaptionStrip::offerTaken, this, [this] {
-        if (QAction* skip = registry().action("skipWait"); skip->isEnabled())
-            return skip->trigger();
-        if (const auto take = takeOffer_) take(); // A copy, because it brings a new offer.
+        const auto take = takeOffer_; // A copy, because it brings a new offer.
+        take ? take() : registry().action("skipWait")->trigger();
     });
     running_ = new views::RunStrip(w.caption);
     w.timeline = new views::TimelineBar(centre);
@@ -149,9 +148,14 @@ void MainWindow::showMoment() {
     captionStrip()->setCaption(display.frame.caption, display.counts);
     captionStrip()->setCompared(moment->comparison ? moment->comparison->frame.caption
                                                    : views::Caption{});
-    captionStrip()->setOffer(moment->maySkipWait ? registry().action("skipWait")->text()
-                                                 : display.offer);
-    takeOffer_ = display.takeOffer;
+
+    // A back-off never ends, so it must not take the place of what a conclusion offers.
+    const bool offersMore =
+        !display.offer.isEmpty() && moment->conclusion.outcome != story::Outcome::Open;
+    const bool skipsWait = moment->maySkipWait && !offersMore;
+    captionStrip()->setOffer(skipsWait ? registry().action("skipWait")->text() : display.offer);
+    takeOffer_ = skipsWait ? nullptr : display.takeOffer;
+
     timeline()->setState(display.timeline);
     showProgress(display.progress);
     workspace_.registry->updateEnabled();

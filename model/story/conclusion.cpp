@@ -137,6 +137,14 @@ Conclusion worded(const Story& story, const Verdict& verdict, const Picture& now
     if (removesWorker(story) && !hasRemovedWorker(story) && verdict.isBlocked())
         return ofStoppedRemoval(story, verdict, now);
 
+    if (story.cause().get(cluster::field::how) == "unread" && verdict.outcome() == Outcome::Met)
+        return {Outcome::Ended,
+                {MAQUETA_TEXT("Story", "The model does not simulate this change.")},
+                {MAQUETA_TEXT("Story", "The result: {text}."),
+                 {},
+                 {{"text", sentenceIn(story.cause())}}},
+                {MAQUETA_TEXT("Story", "Not simulated")}};
+
     Conclusion out = wordsOf(verdict, now);
     if (verdict.finding == Finding::Unanswered) return completed(out, whileUnanswered(story, now));
     if (isRefusal(verdict)) return completed(out, afterRefusal(story, now));
@@ -274,6 +282,7 @@ Conclusion closingOf(const Story& story, const Stories& all, const Picture& now)
     if (!other) return out;
 
     const Outcome outcome = other->outcome == Outcome::Open ? Outcome::Open : Outcome::Partly;
+    if (story.goal == Goal::Other) return {outcome, other->says, other->why, {}, other->diagnosed};
     if (assumedPodOf(story, now))
         return {outcome, out.says, out.why + other->says, {}, other->diagnosed};
 
@@ -294,6 +303,9 @@ Sentence shortTitleOf(const Story& story) {
         return {MAQUETA_TEXT("Story", "Fault: {text}"), {}, {{"text", sentenceIn(cause)}}};
 
     if (effectOf(cause) == cluster::ActEffect::VisitorsCome) return sentenceIn(cause);
+    if (const std::string_view process = cause.get(cluster::field::process);
+        cause.kind == cluster::BeatKind::Maintenance && !process.empty())
+        return {MAQUETA_TEXT("Story", "You change {process}"), {{"process", std::string(process)}}};
     if (cause.kind == cluster::BeatKind::Maintenance && story.goal == Goal::Maintenance)
         return {MAQUETA_TEXT("Story", "Result: {text}"), {}, {{"text", sentenceIn(cause)}}};
 

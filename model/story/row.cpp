@@ -135,6 +135,23 @@ Row rowOfFault(const Story& fault, const Stories& all, const Picture& now) {
     return row;
 }
 
+// Work on a machine is judged by the whole cluster, so the next such work ends its row.
+bool hasLaterWork(const Story& story, const Stories& all) {
+    return story.goal == Goal::Maintenance && story.row &&
+           std::ranges::any_of(all, [&](const auto& other) {
+               return other->goal == Goal::Maintenance && other->action->seq > story.action->seq;
+           });
+}
+
+Row lastRowOf(Row row) {
+    if (row.conclusion.outcome == Outcome::Open) {
+        row.conclusion.outcome = Outcome::Ended;
+        row.conclusion.brief = {MAQUETA_TEXT("Story", "Changed since")};
+    }
+    row.isFinal = true;
+    return row;
+}
+
 } // namespace
 
 bool isLive(const Story& story, const Stories& all) {
@@ -145,6 +162,7 @@ bool isLive(const Story& story, const Stories& all) {
 Row rowOf(const Story& story, const Stories& all, const Picture& now) {
     if (story.closed) return {conclusionOf(story, now), now.now};
     if (!isLive(story, all)) return *story.row;
+    if (hasLaterWork(story, all)) return lastRowOf(*story.row);
 
     if (story.goal == Goal::Fault) return rowOfFault(story, all, now);
     if (story.goal == Goal::Repair) return rowOfRepair(story, all, now);

@@ -276,10 +276,14 @@ private:
 
         const std::string name = verb == "build" ? flag("-t --tag").value_or("") : operands_[2];
         if (!base::isListed(verb, "load add pull build") || name.empty()) return fail(wayOn());
-        if (act(cluster::PublishImage{.image = name, .onlyOnNodes = true}))
-            remark(tr("The nodes have %1 now. Nothing is built or copied: the model assumes that "
-                      "it works.")
-                       .arg(name.c_str()));
+        if (!act(cluster::PublishImage{.image = name, .onlyOnNodes = true})) return;
+
+        remark(tr("The nodes have %1 now. Nothing is built or copied: the model assumes that "
+                  "it works.")
+                   .arg(name.c_str()));
+        if (maqueta::node::fullImageName(name).ends_with(":latest"))
+            remark(tr("A pod pulls the tag latest anyway, unless its imagePullPolicy is "
+                      "IfNotPresent or Never."));
     }
 
     void tunnel() {

@@ -214,8 +214,11 @@ std::optional<FlagType> typeOfFlag(std::string_view program, std::string_view na
     for (const auto& [programs, flags] : flagsOfPrograms) {
         if (!base::isListed(program, programs)) continue;
 
-        for (const std::string_view flag : base::wordsOf(flags)) {
-            if (!flag.starts_with(name)) continue;
+        const std::string_view all = flags;
+        for (std::size_t at = all.find(name); at != all.npos; at = all.find(name, at + 1)) {
+            if (name.empty() || (at > 0 && all[at - 1] != ' ')) continue;
+
+            const std::string_view flag = all.substr(at, all.find(' ', at) - at);
 
             for (const auto& [mark, type] : typeMarks)
                 if (flag.back() == mark && flag.size() == name.size() + 1) return type;

@@ -130,15 +130,18 @@ void StaticPods::follow(network::MachineId machine) {
                                                    "because its manifest has changed")
                    : MAQUETA_TEXT("Interventions",
                                   "the kubelet of {machine} starts {process} from its manifest"),
-             {{"process", std::string(text(w_.process(id).kind))}}});
+             {{"process", std::string(text(w_.process(id).kind))}}},
+            {{field::process, std::string(text(w_.process(id).kind))}});
         own_.startErrors.erase(id.value);
         etcdOperator().handOver(id);
         if (was) sandboxes().runtime(machine).removePod(was->pod->meta.uid);
         is ? supervisor().restart(id) : supervisor().crash(id, true);
     }
     tellOfOwnPods(machine, before, after);
-    for (const base::Sentence& warning : after.warningsSince(before))
-        reporter().maintenance(machine, warning);
+    for (const base::Sentence& warning : after.warningsSince(before)) {
+        const bool isOfModel = warning.text().starts_with("the model ");
+        reporter().maintenance(machine, warning, {{field::how, isOfModel ? "unread" : "skipped"}});
+    }
 }
 
 void StaticPods::tellOfOwnPods(network::MachineId machine, const Manifests& before,

@@ -291,7 +291,9 @@ void Kubelet::pulled(PodState& p, const PullJob& job, Work& s) {
 
 void Kubelet::pullFailed(PodState& p, const PullJob& job, Work& s) {
     const api::Container& c = containerAt(*p.object().spec, job.container);
-    const std::string doubt = options_->images.doubtOf(job.image);
+    std::string doubt = options_->images.doubtOf(job.image);
+    if (options_->images.isOnNodes(job.image))
+        doubt = "The node has it, but imagePullPolicy is Always";
     const std::string message =
         pullError(job.image, !doubt.empty() && !images::unofficialNameIn(job.image).empty()) +
         (doubt.empty() ? "" : ". [model] " + doubt);

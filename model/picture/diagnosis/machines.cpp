@@ -7,7 +7,9 @@
 namespace maqueta::cluster {
 namespace {
 
-base::Sentence whereItsLogIs(ProcessKind kind) {
+base::Sentence whereItsLogIs(ProcessKind kind, const StartError& error) {
+    if (error.stage == StartError::Stage::Image || error.stage == StartError::Stage::Program)
+        return {MAQUETA_TEXT("Trouble", "It has no log yet. Correct its manifest.")};
     return {kind == ProcessKind::Kubelet
                 ? MAQUETA_TEXT("Trouble", "See journalctl -u kubelet.")
                 : MAQUETA_TEXT("Trouble", "See crictl ps -a and crictl logs.")};
@@ -32,7 +34,7 @@ std::optional<FaultPicture> mistakeOf(const World& world, const ProcessPicture& 
                     fields,
                     {{"why", error->cause}}};
         out.badge = {MAQUETA_TEXT("Trouble", "cannot start")};
-        out.advice = whereItsLogIs(process.kind);
+        out.advice = whereItsLogIs(process.kind, *error);
     } else if (process.hasWrongPort) {
         const Ports ports = world.portsOf(process.id);
         fields.insert(fields.end(),

@@ -407,6 +407,11 @@ Trouble plainFailure(const PodEvidence& evidence, const api::Pod& pod,
     if (state.reason == "PostStartHookError")
         return troubleFor(Cause::Other, MAQUETA_TEXT("Trouble", "its postStart hook fails"));
     if (state.reason != "ErrImagePull" && state.reason != "ImagePullBackOff") return cannotStart();
+    if (base::contains(state.message, "imagePullPolicy is Always"))
+        return troubleFor(
+            Cause::ImagePolicy,
+            MAQUETA_TEXT("Trouble", "imagePullPolicy Always ignores the image on its node"),
+            {{"unpublished", container.image.str()}});
     if (node::saysItIsMissing(container.image) || !base::contains(state.message, base::remarkMark))
         return troubleFor(Cause::Image, MAQUETA_TEXT("Trouble", "its image cannot be downloaded"));
     return troubleFor(Cause::Image, MAQUETA_TEXT("Trouble", "its image does not seem to exist"),

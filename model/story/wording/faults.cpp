@@ -9,6 +9,15 @@ namespace maqueta::story {
 using base::Sentence;
 using cluster::Picture;
 
+namespace {
+
+Sentence causeAndAdviceOf(const cluster::FaultPicture& mistake) {
+    return Sentence{MAQUETA_TEXT("Story", "The cause: {why}."), {}, {{"why", mistake.says}}} +
+           mistake.advice;
+}
+
+} // namespace
+
 Sentence firstFault(const Picture& now) {
     if (now.faults.empty()) return {};
 
@@ -19,10 +28,8 @@ Sentence firstFault(const Picture& now) {
                 {{"fault", fault.isCut() ? Sentence{MAQUETA_TEXT("Story", "the network is split")}
                                          : fault.says}}};
     if (fault.isCut()) return {MAQUETA_TEXT("Story", "The network is still split.")};
-    return Sentence{MAQUETA_TEXT("Story", "This is still broken: {fault}."),
-                    {},
-                    {{"fault", fault.says}}} +
-           fault.advice;
+    if (!fault.advice.empty()) return causeAndAdviceOf(fault);
+    return {MAQUETA_TEXT("Story", "This is still broken: {fault}."), {}, {{"fault", fault.says}}};
 }
 
 Sentence mistakeBehind(const Verdict& verdict, const Picture& now) {
@@ -34,8 +41,7 @@ Sentence mistakeBehind(const Verdict& verdict, const Picture& now) {
         std::ranges::find_if(now.faults, [](const auto& fault) { return !fault.advice.empty(); });
     if (!isOfMachines || mistake == now.faults.end()) return {};
 
-    return Sentence{MAQUETA_TEXT("Story", "The cause: {why}."), {}, {{"why", mistake->says}}} +
-           mistake->advice;
+    return causeAndAdviceOf(*mistake);
 }
 
 } // namespace maqueta::story

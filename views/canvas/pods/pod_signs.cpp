@@ -130,14 +130,14 @@ void drawPlus(Drawing& d, QPointF at, double radius, const QColor& ink) {
 }
 
 void drawAssumed(Drawing& d, QPointF at, double radius) {
-    const double size = std::clamp(0.3 * radius, 3.2, 8.0), half = 0.58 * size;
+    const double size = std::clamp(0.34 * radius, 4.4, 8.0), half = 0.66 * size;
     const QPointF centre = at + QPointF(size - radius, size - radius) * 0.95;
     QPainterPath tilde(centre - QPointF(half, -0.15 * size));
     tilde.cubicTo(centre + QPointF(-0.3 * half, -0.9 * size),
                   centre + QPointF(0.3 * half, 0.9 * size), centre + QPointF(half, -0.15 * size));
 
     d.dot(centre, size, d(Tone::Panel), d(Tone::InkSoft), 0.8);
-    d.stroke(tilde, d(Tone::Ink), std::max(0.9, 0.2 * size));
+    d.stroke(tilde, d(Tone::Ink), std::max(1.2, 0.22 * size));
 }
 
 void drawDisk(Drawing& d, QPointF at, double radius) {
