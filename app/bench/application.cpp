@@ -67,7 +67,9 @@ std::optional<Figure> layoutOfWorkloads(int workloads) {
                   {{"graph_ms", medianMs([&] { application::graphOf(manifests); })}}};
 }
 
-std::optional<Figure> exportOf(const std::vector<base::Json>& objects, const char* page, Lab& lab) {
+std::optional<Figure> exportOf(const std::vector<base::Json>& objects,
+                               const std::vector<std::string>& options, Lab& lab,
+                               const char* name = "application.svg") {
     const platform::TemporaryFolder folder;
     lab.error = "the application could not be exported";
     if (!folder.isValid()) return {};
@@ -76,10 +78,11 @@ std::optional<Figure> exportOf(const std::vector<base::Json>& objects, const cha
         std::ofstream file(manifests, std::ios::binary);
         for (const base::Json& object : objects) file << "---\n" << object.dump() << '\n';
     }
+    std::vector<std::string> words{
+        "export", "--apply", manifests, "--subject", "application", "--to", folder.filePath(name)};
+    words.insert(words.end(), options.begin(), options.end());
     const auto seconds = medianOfFive([&]() -> std::optional<double> {
-        const auto run =
-            runOwnProgram({"export", "--apply", manifests, "--subject", "application", "--page",
-                           page, "--to", folder.filePath("application.svg")});
+        const auto run = runOwnProgram(words);
         return run ? std::optional(run->seconds) : std::nullopt;
     });
     if (!seconds) return {};
@@ -88,8 +91,9 @@ std::optional<Figure> exportOf(const std::vector<base::Json>& objects, const cha
 }
 
 std::optional<Figure> slowerExportOf(const std::vector<base::Json>& objects, Lab& lab) {
-    const std::optional<Figure> page = exportOf(objects, "a4", lab);
-    const std::optional<Figure> slide = page ? exportOf(objects, "slide", lab) : std::nullopt;
+    const std::optional<Figure> page = exportOf(objects, {}, lab);
+    const std::optional<Figure> slide =
+        page ? exportOf(objects, {"--page", "slide"}, lab) : std::nullopt;
     if (!slide) return {};
     return page->value > slide->value ? page : slide;
 }
@@ -177,7 +181,19 @@ std::optional<Figure> outlineFull(Lab&) {
 
 // The application has as many workloads as the online boutique, which is no part of the program.
 std::optional<Figure> exportApplication(Lab& lab) {
-    return exportOf(seededApplication(12), "a4", lab);
+    return exportOf(seededApplication(12), {}, lab);
+}
+
+std::optional<Figure> export100(Lab& lab) {
+    return exportOf(flatApplication(100, 1, 0), {}, lab);
+}
+
+std::optional<Figure> export1000(Lab& lab) {
+    return exportOf(flatApplication(1000, 1, 0), {}, lab);
+}
+
+std::optional<Figure> exportLostWorker(Lab& lab) {
+    return exportOf(seededApplication(12), {"--lose", "worker"}, lab, "application.gif");
 }
 
 std::optional<Figure> exportTangle(Lab& lab) {

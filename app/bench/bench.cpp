@@ -94,6 +94,8 @@ These use a window of 1920x1080 pixels with software rendering:
   export_application                  CPU time to export 12 workloads from manifests to an SVG
   export_tangle, export_entries       the same for 30 with three calls each, and 14 with nine
                                       NodePorts: on A4 or as a slide, whichever is slower
+  export_100, export_1000             the same on A4, for so many workloads with one call each
+  export_lost_worker                  CPU time for the GIF in which 12 workloads lose a worker
 
 Exit status: 0 success, 1 failure, 2 wrong usage.
 )";

@@ -93,6 +93,9 @@ std::optional<Figure> layout50(Lab& lab);
 std::optional<Figure> layout500(Lab& lab);
 std::optional<Figure> outlineFull(Lab& lab);
 std::optional<Figure> exportApplication(Lab& lab);
+std::optional<Figure> export100(Lab& lab);
+std::optional<Figure> export1000(Lab& lab);
+std::optional<Figure> exportLostWorker(Lab& lab);
 std::optional<Figure> exportTangle(Lab& lab);
 std::optional<Figure> exportEntries(Lab& lab);
 

@@ -84,22 +84,28 @@ base::Status planManifests(HeadlessPlan& plan, const HeadlessInput& input) {
     options.adapts = input.forDrawing;
     ManifestInput read = readInput(paths, options);
     if (!read.objects) return read.objects.error();
-    // A drawing gets stand-ins for all the namespaces that it lacks.
-    if (!input.forDrawing) plan.targetNamespace = input.options.targetNamespace;
+    const auto titleFor = [&](std::size_t objects) {
+        return paths.size() == 1 ? inputName(paths.front()) : std::to_string(objects) + " objects";
+    };
+    if (input.forDrawing) {
+        plan.review.warnings = std::move(read.warnings);
+        plan.review.foundCalls = std::move(read.foundCalls);
+        plan.toDraw = *std::move(read.objects);
+        plan.title = titleFor(plan.toDraw.size());
+        return {};
+    }
+
     // What the API server would refuse is refused before anything runs, with its place. What the
     // document did before may have defined more kinds.
-    const auto definitions = plan.document.journal.path().empty() && !input.forDrawing
+    const auto definitions = plan.document.journal.path().empty()
                                  ? manifest::Definitions::AllKnown
                                  : manifest::Definitions::OthersMayExist;
+    plan.targetNamespace = input.options.targetNamespace;
     plan.review = manifest::review(*read.objects, nullptr, definitions, version);
     plan.review.warnings = std::move(read.warnings);
     plan.objects = plan.review.objects();
-    plan.title = paths.size() == 1 ? inputName(paths.front())
-                                   : std::to_string(plan.objects.size()) + " objects";
-    if (!input.forDrawing) return checkAccepted(plan.review);
-
-    plan.toDraw = *std::move(read.objects);
-    return {};
+    plan.title = titleFor(plan.objects.size());
+    return checkAccepted(plan.review);
 }
 
 } // namespace
@@ -170,6 +176,20 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input) {
     return plan;
 }
 
+void tellOfBegin(const HeadlessPlan& plan, const history::History& history, bool diverged) {
+    const history::SavePoint* begin = history.journal().begin();
+    if (diverged)
+        complain({.message = "the replay does not match the saved fingerprint, so the cluster "
+                             "continues from its saved state",
+                  .file = plan.file},
+                 success);
+    if (begin && begin->reason == history::BeginReason::WithoutSecrets)
+        complain({.message = "it was exported without typed lines, values of Secrets and Helm "
+                             "releases, so the cluster continues from its saved state",
+                  .file = plan.file},
+                 success);
+}
+
 base::Result<history::History> beginHistory(HeadlessPlan& plan,
                                             const std::function<bool()>& cancelled) {
     std::optional<document::Replayed> replayed;
@@ -183,17 +203,7 @@ base::Result<history::History> beginHistory(HeadlessPlan& plan,
     if (!replayed)
         return Error{.message = "opening was cancelled, and nothing was written",
                      .file = plan.file};
-    const history::SavePoint* begin = replayed->history.journal().begin();
-    if (replayed->diverged)
-        complain({.message = "the replay does not match the saved fingerprint, so the cluster "
-                             "continues from its saved state",
-                  .file = plan.file},
-                 success);
-    if (begin && begin->reason == history::BeginReason::WithoutSecrets)
-        complain({.message = "it was exported without typed lines, values of Secrets and Helm "
-                             "releases, so the cluster continues from its saved state",
-                  .file = plan.file},
-                 success);
+    tellOfBegin(plan, replayed->history, replayed->diverged);
     addTargetNamespace(plan, replayed->history.world().storeRoot());
     return std::move(replayed->history);
 }

@@ -45,6 +45,8 @@ base::Result<HeadlessPlan> planHeadless(const HeadlessInput& input);
 // cluster goes on from its saved state, if it does. Fails only when `cancelled` said so.
 base::Result<history::History> beginHistory(HeadlessPlan& plan,
                                             const std::function<bool()>& cancelled = {});
+// Says on standard error why the cluster goes on from its saved state, if it does.
+void tellOfBegin(const HeadlessPlan& plan, const history::History& history, bool diverged);
 // Checks --from, and returns whether it is `saved`.
 base::Result<bool> asksForSavedState(const Arguments& arguments);
 // Makes the plan go on from the document's save point, if that skips at least `least`, and says so

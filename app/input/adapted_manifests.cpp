@@ -1,6 +1,7 @@
 #include "app/input/adapted_manifests.h"
 
 #include "api/view/manifests.h"
+#include "application/graph_maker.h"
 #include "base/strings.h"
 #include "dump/read/old_versions.h"
 #include "manifest/folder.h"
@@ -149,6 +150,14 @@ std::set<std::string> imageNamesIn(const std::vector<manifest::ManifestObject>& 
 bool needsAdapting(const manifest::ManifestObject& object) {
     return isSettingOfTool(object.json) || hasOldVersion(object.json) ||
            !placeholdersIn(object.json).empty();
+}
+
+std::shared_ptr<const application::Graph>
+graphOfObjects(const std::vector<manifest::ManifestObject>& objects) {
+    std::vector<base::Json> manifests;
+    manifests.reserve(objects.size());
+    for (const manifest::ManifestObject& object : objects) manifests.push_back(object.json);
+    return application::graphOf(manifests);
 }
 
 } // namespace maqueta::app

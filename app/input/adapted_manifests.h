@@ -2,6 +2,7 @@
 // drawing. This changes what the cluster would refuse, and warns of each change.
 #pragma once
 
+#include "application/graph.h"
 #include "manifest/manifest.h"
 
 #include <set>
@@ -15,5 +16,8 @@ bool needsAdapting(const manifest::ManifestObject& object);
 
 // Those of their containers, without registry and tag.
 std::set<std::string> imageNamesIn(const std::vector<manifest::ManifestObject>& objects);
+
+std::shared_ptr<const application::Graph>
+graphOfObjects(const std::vector<manifest::ManifestObject>& objects);
 
 } // namespace maqueta::app

@@ -17,6 +17,7 @@ struct InputOptions {
     bool skipTests = false;                   // Also in YAML that helm rendered earlier.
     std::optional<api::Version> version = {}; // of Kubernetes
     bool adapts = false;      // For a drawing: see adapted_manifests.h and repository.h.
+    bool searches = false;    // A folder is searched for calls: see folder_search.h.
     std::string variant = {}; // The folder to draw, of several that define the same workloads.
     std::vector<std::string> outputs = {}; // The command writes these, so they must not be read.
 };

@@ -7,9 +7,11 @@
 #include "app/console/own_inputs.h"
 #include "app/input/adapted_manifests.h"
 #include "app/input/built_in_files.h"
+#include "app/input/folder_search.h"
 #include "app/input/folder_sources.h"
 #include "app/input/helm.h"
 #include "app/input/links.h"
+#include "app/input/missing_charts.h"
 #include "app/input/repository.h"
 #include "app/input/variants.h"
 #include "app/platform/files.h"
@@ -110,6 +112,45 @@ base::Result<std::string> renderChart(const fs::path& chart, InputOptions option
     return error;
 }
 
+// Nothing is downloaded for a drawing, so empty charts take the place of missing dependencies.
+base::Result<std::string> renderWithStandIns(const fs::path& chart, const InputOptions& options,
+                                             const std::stop_token& stop,
+                                             const platform::HearErrors& hear,
+                                             ManifestInput& input) {
+    const std::vector<Dependency> missing =
+        options.adapts ? missingDependenciesOf(chart) : std::vector<Dependency>();
+    if (missing.empty()) return renderChart(chart, options, stop, hear, input);
+
+    const platform::TemporaryFolder folder;
+    const auto copy =
+        folder.isValid() ? copyAsServed(chart, folder.filePath("copy")) : std::nullopt;
+    if (!copy || !addStandIns(missing, *copy))
+        return renderChart(chart, options, stop, hear, input);
+
+    const base::SentenceFields names{
+        {"names", base::joined(missing, ", ", [](const Dependency& each) { return each.name; })}};
+    auto text = renderChart(
+        *copy, options, stop, [](const std::string&) {}, input);
+    if (!text)
+        return base::refusal(
+            {MAQUETA_TEXT(
+                 "Refusals",
+                 "this chart cannot be rendered without {names}: run helm dependency build. {why}"),
+             names,
+             {{"why", base::sentenceOf(text.error())}}},
+            chart.string());
+
+    base::warn(
+        input.warnings,
+        base::refusal(
+            {MAQUETA_TEXT(
+                 "Refusals",
+                 "these dependencies are not fetched, and are drawn as dashed boxes: {names}"),
+             names},
+            chart.string()));
+    return text;
+}
+
 // The folder that a path means, when another program has to build it: the folder itself, or the
 // file that it begins with. A packed chart stands for its folder.
 std::pair<fs::path, FolderKind> toBuild(const fs::path& path) {
@@ -175,16 +216,16 @@ base::Result<Objects> readPath(const fs::path& path, const InputOptions& options
                 !links)
                 return links.error();
         const Builder builder = builderFor(kind, options);
-        const base::Result<std::string> text = kind == FolderKind::HelmChart
-                                                   ? renderChart(folder, options, stop, hear, input)
-                                                   : build(folder, builder, stop, hear, input);
+        const base::Result<std::string> text =
+            kind == FolderKind::HelmChart ? renderWithStandIns(folder, options, stop, hear, input)
+                                          : build(folder, builder, stop, hear, input);
         if (!text) return text.error();
         // Line numbers refer to the program's output, which the user can reproduce.
         const std::string name =
             folder.string() + " (" + builder.words[0] + " " + builder.words[1] + ")";
         objects = manifest::readManifestText(*text, name, &input.warnings, usual);
         if (objects && kind == FolderKind::HelmChart)
-            objects = manifest::asInstalled(std::move(*objects));
+            objects = withoutIdleStandIns(manifest::asInstalled(std::move(*objects)));
     }
     if (!objects) return objects;
     if (objects->empty())
@@ -254,6 +295,30 @@ std::vector<base::Json*> lackingNamespace(Objects& objects) {
     return found;
 }
 
+void searchFolders(const std::vector<fs::path>& paths, const Objects& objects,
+                   const std::stop_token& stop, ManifestInput& input) {
+    std::shared_ptr<const application::Graph> graph;
+    for (const fs::path& path : paths) {
+        if (std::error_code ignored; !fs::is_directory(path, ignored)) continue;
+
+        if (!graph) graph = graphOfObjects(objects);
+
+        const FolderFinds found = searchForCalls(platform::realPath(path), *graph, stop);
+        for (application::FoundCall call : found.calls) {
+            call.file.erase(0, call.file.find('/') + 1); // Without the folder's own name.
+            if (!call.from.empty()) input.foundCalls.push_back(application::toJson(call));
+        }
+        if (!found.isWhole)
+            base::warn(
+                input.warnings,
+                base::refusal(
+                    {MAQUETA_TEXT(
+                        "Refusals",
+                        "this folder is too large, so only a part of it was searched for calls")},
+                    path.string()));
+    }
+}
+
 base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputOptions& options,
                                 const std::stop_token& stop, const platform::HearErrors& hear,
                                 ManifestInput& input) {
@@ -310,6 +375,7 @@ ManifestInput readInput(const std::vector<fs::path>& paths, const InputOptions& 
         hear(piece);
     };
     input.objects = readPaths(paths, options, stop, listen, input);
+    if (input.objects && options.searches) searchFolders(paths, *input.objects, stop, input);
     if (input.objects ||
         !base::contains(said + input.objects.error().message, "requires kubeVersion"))
         return input;

@@ -21,6 +21,7 @@ constexpr std::chrono::seconds longestBuild{60};
 struct ManifestInput {
     base::Result<std::vector<manifest::ManifestObject>> objects = base::Error{};
     base::Warnings warnings = {};
+    std::vector<base::Json> foundCalls = {}; // See ApplyObjects::foundCalls.
     // Which options apply, as far as the reading came.
     bool hasChart = false;
     bool lacksNamespace = false;

@@ -13,7 +13,7 @@ namespace maqueta::app {
 namespace {
 
 constexpr std::size_t largestTriedFile = 64 << 20; // bytes
-constexpr std::size_t mostBuiltFolders = 40, mostNamedFiles = 10;
+constexpr std::size_t mostBuiltFolders = 40;
 
 class RepositoryReader {
 public:
@@ -24,12 +24,13 @@ public:
         for (const std::filesystem::path& file : files)
             mayHoldManifests(file) ? add(file, file.parent_path()) : skipped.push_back(file);
 
-        for (std::size_t i = 0; i < std::min(skipped.size(), mostNamedFiles); ++i)
-            base::warn(input_.warnings, manifest::skippedFile(skipped[i].string()));
-        if (skipped.size() > mostNamedFiles)
-            warn({MAQUETA_TEXT("Refusals", "more files that hold no manifest are skipped: {count}"),
-                  {{"count", std::to_string(skipped.size() - mostNamedFiles)}}},
-                 {});
+        if (skipped.size() == 1)
+            base::warn(input_.warnings, manifest::skippedFile(skipped.front().string()));
+        if (skipped.size() > 1)
+            warn({MAQUETA_TEXT("Refusals",
+                               "skipped with {count} more files, because they hold no manifest"),
+                  {{"count", std::to_string(skipped.size() - 1)}}},
+                 skipped.front());
     }
 
     void buildFolders(std::vector<std::filesystem::path> folders) {
@@ -86,9 +87,14 @@ private:
             input_.variants.insert(lastNameOf(other));
         if (input_.chosenVariant.empty()) input_.chosenVariant = lastNameOf(choice.chosen);
 
-        warn({MAQUETA_TEXT("Refusals", "this variant is drawn. These folders define its workloads "
-                                       "too, and are left out: {others} (--variant NAME takes "
-                                       "one of them)"),
+        warn({choice.areApplications
+                  ? MAQUETA_TEXT("Refusals",
+                                 "this application is drawn. These folders hold others, and are "
+                                 "left out: {others} (--variant NAME takes one of them)")
+                  : MAQUETA_TEXT("Refusals",
+                                 "this variant is drawn. These folders define its workloads "
+                                 "too, and are left out: {others} (--variant NAME takes "
+                                 "one of them)"),
               {{"others", base::joined(choice.others, ", ", lastNameOf)}}},
              choice.chosen);
     }

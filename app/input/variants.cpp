@@ -72,6 +72,84 @@ struct Candidate {
     }
 };
 
+// What a folder would add to the figure.
+struct Share {
+    const Candidate* candidate = nullptr;
+    std::size_t programs = 0; // Workloads that are neither stores nor monitors.
+    std::size_t monitors = 0;
+    std::set<std::size_t> neighbours =
+        {}; // The shares that it calls or routes to, or that call it.
+
+    // A folder of stores, or of one service with its stores, is a part of something larger.
+    bool isApplication() const {
+        return candidate->workloads.size() >= 3 && programs + monitors >= 2;
+    }
+};
+
+std::vector<Share> sharesOf(const std::vector<const Candidate*>& candidates) {
+    std::vector<Share> shares;
+    std::vector<base::Json> manifests;
+    std::map<api::ObjectId, std::size_t> homes;
+    for (const Candidate* candidate : candidates) {
+        for (const ManifestSource* source : candidate->sources)
+            for (const manifest::ManifestObject& object : source->objects) {
+                homes.emplace(api::idOf(object.json), shares.size());
+                manifests.push_back(object.json);
+            }
+        shares.push_back({candidate});
+    }
+
+    const auto graph = application::graphOf(manifests);
+    const auto isMonitor = [&](const api::ObjectId& id) {
+        return application::isMonitor(*graph->find(id));
+    };
+    for (const application::Node& node : graph->nodes)
+        if (node.as<application::Workload>() && !application::isKnownStore(node))
+            ++(isMonitor(node.id) ? shares[homes[node.id]].monitors
+                                  : shares[homes[node.id]].programs);
+    for (const application::Edge& edge : graph->edges) {
+        if (isMonitor(edge.from) || edge.type == application::EdgeType::Uses) continue;
+
+        shares[homes[edge.from]].neighbours.insert(homes[edge.to]);
+        shares[homes[edge.to]].neighbours.insert(homes[edge.from]);
+    }
+    return shares;
+}
+
+// Puts the main application first, and returns the folders that are apart from it. It returns none
+// while all fit one figure, unless the person has chosen.
+std::vector<const Candidate*> otherApplicationsAmong(std::vector<const Candidate*>& candidates) {
+    constexpr std::size_t mostInOneFigure = 12, manyApplications = 3;
+    std::size_t workloads = 0, large = 0;
+    for (const Candidate* each : candidates) {
+        workloads += each->workloads.size();
+        large += each->workloads.size() >= 3 ? 1 : 0;
+    }
+    if (large < 2 || (workloads <= mostInOneFigure && !candidates.front()->isWanted)) return {};
+
+    const std::vector<Share> shares = sharesOf(candidates);
+    const auto main = std::ranges::max_element(shares, {}, [](const Share& share) {
+        return std::pair(share.candidate->isWanted, share.programs);
+    });
+    std::vector<std::size_t> joined{std::size_t(main - shares.begin())};
+    for (std::size_t i = 0; i < joined.size(); ++i)
+        for (const std::size_t next : shares[joined[i]].neighbours)
+            if (!base::isAmong(next, joined)) joined.push_back(next);
+
+    // In a collection of examples, the small ones are applications, too.
+    const bool isCollection =
+        std::size_t(std::ranges::count_if(shares, &Share::isApplication)) > manyApplications;
+    std::vector<const Candidate*> others;
+    for (std::size_t i = 0; i < shares.size(); ++i)
+        if (!base::isAmong(i, joined) &&
+            (shares[i].isApplication() || (isCollection && !candidates[i]->workloads.empty())))
+            others.push_back(candidates[i]);
+
+    const auto first = candidates.begin() + (main - shares.begin());
+    std::rotate(candidates.begin(), first, first + 1);
+    return others;
+}
+
 class VariantChooser {
 public:
     explicit VariantChooser(std::string wanted) : wanted_(std::move(wanted)) {}
@@ -81,19 +159,19 @@ public:
         std::vector<Candidate> candidates = candidatesIn(folder, sources);
         rank(candidates, folder);
 
-        Candidate whole{folder};
         std::vector<const Candidate*> taken;
         for (const Candidate& candidate : candidates) {
             const auto same = std::ranges::find_if(
                 taken, [&](const Candidate* other) { return candidate.repeats(*other); });
-            if (same != taken.end()) {
-                leaveOut(candidate.folder, (*same)->folder);
-                continue;
-            }
+            same == taken.end() ? taken.push_back(&candidate)
+                                : leaveOut(candidate.folder, (*same)->folder);
+        }
+        keepOneApplication(taken);
 
-            taken.push_back(&candidate);
-            for (const ManifestSource* source : candidate.sources) whole.add(*source);
-            whole.isWanted = whole.isWanted || candidate.isWanted;
+        Candidate whole{folder};
+        for (const Candidate* candidate : taken) {
+            for (const ManifestSource* source : candidate->sources) whole.add(*source);
+            whole.isWanted = whole.isWanted || candidate->isWanted;
         }
         whole.isWanted = whole.isWanted || lastNameOf(folder) == wanted_;
 
@@ -133,6 +211,20 @@ private:
             const std::size_t size = each.workloads.size();
             return std::tuple(each.isWanted, 2 * size >= most, !each.isBuilt, each.folder == parent,
                               each.folder.filename() == "base", size);
+        });
+    }
+
+    void keepOneApplication(std::vector<const Candidate*>& taken) {
+        const std::vector<const Candidate*> others = otherApplicationsAmong(taken);
+        if (others.empty()) return;
+
+        Variants& choice = choices_.emplace_back(Variants{taken.front()->folder, {}, true});
+        for (const Candidate* other : others) choice.others.push_back(other->folder);
+        std::erase_if(taken, [&](const Candidate* each) { return base::isAmong(each, others); });
+        std::erase_if(choices_, [&](const Variants& inner) {
+            return base::findBy(
+                       others, [](const Candidate* other) { return other->folder; },
+                       inner.chosen) != nullptr;
         });
     }
 

@@ -19,11 +19,13 @@ struct ManifestSource {
 struct Variants {
     std::filesystem::path chosen;
     std::vector<std::filesystem::path> others;
+    bool areApplications = false; // The others are no variants, but have nothing to do with it.
 };
 
 // Removes the sources of the variants that are not chosen, and returns each such choice. A folder
 // whose name is `wanted` is chosen first. Then come plain files, those above subfolders, a base,
-// and the most workloads.
+// and the most workloads. Of several large applications that never call one another, only one
+// stays.
 std::vector<Variants> chooseVariants(const std::filesystem::path& root, const std::string& wanted,
                                      std::vector<ManifestSource>& sources);
 

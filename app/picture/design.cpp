@@ -3,8 +3,8 @@
 #include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
 #include "app/cli/headless.h"
+#include "app/input/adapted_manifests.h"
 #include "app/platform/files.h"
-#include "application/graph_maker.h"
 #include "cluster/defaults.h"
 #include "document/side_file_text.h"
 #include "picture/picture.h"
@@ -151,17 +151,13 @@ void warnOfUndefined(manifest::Review& review) {
              {{"kind", kind}, {"version", version}}}));
 }
 
-} // namespace
+manifest::Review reviewAdapted(std::vector<manifest::ManifestObject> objects,
+                               const store::Root& cluster, api::Version version, bool sorts) {
+    const auto written = graphOfObjects(objects);
+    for (const ObjectId& id : lackingOf(*written, cluster))
+        objects.insert(objects.begin(), standInFor(id));
+    if (sorts) std::ranges::stable_sort(objects, {}, designOrderOf);
 
-manifest::Review reviewOfDesign(std::vector<manifest::ManifestObject> objects,
-                                const store::Root& cluster, api::Version version) {
-    std::vector<base::Json> manifests;
-    manifests.reserve(objects.size());
-    for (const manifest::ManifestObject& object : objects) manifests.push_back(object.json);
-    const auto written = application::graphOf(manifests);
-
-    for (const ObjectId& id : lackingOf(*written, cluster)) objects.push_back(standInFor(id));
-    std::ranges::stable_sort(objects, {}, designOrderOf);
     const bool runs = api::ClusterView(cluster.table).get(api::Kind::Namespace, "", "default");
     manifest::Review review = manifest::review(std::move(objects), runs ? &cluster : nullptr,
                                                manifest::Definitions::AllKnown, version);
@@ -174,6 +170,18 @@ manifest::Review reviewOfDesign(std::vector<manifest::ManifestObject> objects,
                                       "to {name}, give them that one (--target-namespace {name})"),
              {{"name", *meant}}}));
     return review;
+}
+
+} // namespace
+
+manifest::Review reviewOfDesign(std::vector<manifest::ManifestObject> objects,
+                                const store::Root& cluster, api::Version version) {
+    return reviewAdapted(std::move(objects), cluster, version, true);
+}
+
+manifest::Review reviewInOwnOrder(std::vector<manifest::ManifestObject> objects,
+                                  const store::Root& cluster, api::Version version) {
+    return reviewAdapted(std::move(objects), cluster, version, false);
 }
 
 std::vector<cluster::MachineSpec> runUntilSettled(history::History& history,

@@ -19,6 +19,10 @@ namespace maqueta::app {
 // refusal. `cluster` is empty when none runs yet.
 manifest::Review reviewOfDesign(std::vector<manifest::ManifestObject> objects,
                                 const store::Root& cluster, api::Version version);
+// The same, but the objects keep their order, so that pods get the nodes that `maqueta run` gives
+// them.
+manifest::Review reviewInOwnOrder(std::vector<manifest::ManifestObject> objects,
+                                  const store::Root& cluster, api::Version version);
 
 // Runs until the pods are ready, for four minutes at most. Returns the workers that it has added
 // while pods waited for room.

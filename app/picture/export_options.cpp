@@ -64,9 +64,7 @@ std::string whyNotPresented(const Arguments& arguments, const views::FormatInfo&
         return "--page presented does not apply to a ." + std::string(info.name) + " file";
 
     const char* other =
-        firstGiven(arguments, {"--title", "--size", "--only", "--view", "--namespace", "--group-by",
-                               "--no-state", "--detail", "--no-problems", "--side-file", "--split",
-                               "--strict", "--variant"});
+        firstGiven(arguments, {"--title", "--size", "--only", "--view", "--no-state", "--split"});
     return other ? std::string(other) + " cannot be used with --page presented: it is the "
                                         "window's own slide, with its caption"
                  : std::string();
@@ -85,16 +83,14 @@ const char* uselessFor(const views::FormatInfo& info, const Arguments& arguments
         !(isSlides && isPresented(arguments)))
         return "--page";
     if (info.format == views::PictureFormat::Html)
-        return given({"--fps", "--page", "--namespace", "--group-by", "--no-state", "--detail",
-                      "--no-problems", "--side-file", "--transparent", "--no-caption", "--no-title",
-                      "--no-footer", "--split", "--strict", "--variant"});
+        return given({"--fps", "--page", "--no-state", "--transparent", "--no-caption",
+                      "--no-title", "--no-footer", "--split"});
     if (const char* name = given({"--with-document"})) return name;
     if (!film)
         if (const char* name = given({"--film", "--fps"})) return name;
     if (film || info.nature == views::Nature::Objects)
-        if (const char* name = given({"--title", "--namespace", "--group-by", "--no-state",
-                                      "--detail", "--no-problems", "--side-file", "--no-title",
-                                      "--no-footer", "--split", "--strict", "--variant"}))
+        if (const char* name =
+                given({"--title", "--no-state", "--no-title", "--no-footer", "--split"}))
             return name;
     if (film && arguments.has("--transparent")) return "--transparent";
     if (!info.opens)
@@ -120,6 +116,10 @@ QString sourceText(const Arguments& arguments) {
 // Returns why the options of a figure do not go with the others, or nothing when they do.
 std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& info, bool application,
                         views::Figure kind) {
+    if (!application && kind != views::Figure::Storyboard)
+        if (const char* name = firstGiven(arguments, {"--namespace", "--group-by", "--detail",
+                                                      "--no-problems", "--side-file", "--strict"}))
+            return std::string(name) + " needs --subject application";
     if (isPresented(arguments)) return whyNotPresented(arguments, info, kind);
     if (kind != views::Figure::View && info.nature != views::Nature::Drawn &&
         (info.nature != views::Nature::Outline ||
@@ -132,9 +132,7 @@ std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& inf
     if (!application) {
         if (info.format == views::PictureFormat::Json)
             return "a .json file describes the application, so it needs --subject application";
-        if (const char* name = firstGiven(arguments, {"--namespace", "--group-by", "--no-state",
-                                                      "--detail", "--no-problems", "--side-file",
-                                                      "--split", "--strict", "--variant"}))
+        if (const char* name = firstGiven(arguments, {"--no-state", "--split"}))
             return std::string(name) + " needs --subject application";
     }
     const char* cause =
@@ -151,14 +149,15 @@ std::string whyNoFigure(const Arguments& arguments, const views::FormatInfo& inf
         return against(name, "a print layout shows the whole view");
     if (arguments.has("--no-caption"))
         return against("--no-caption", "a print layout has no caption");
-    if (const char* name = firstGiven(arguments, {"--at", "--script"});
+    if (const char* name = firstGiven(arguments, {"--at", "--script", "--lose"});
         name && arguments.has("--no-state"))
         return std::string(name) + " cannot be used with --no-state: the figure has no state";
     return {};
 }
 
 base::Result<views::FigureOptions> figureWish(const Arguments& arguments) {
-    const std::string name = arguments.value("--page").value_or("a4");
+    const std::string name =
+        isPresented(arguments) ? "a4" : arguments.value("--page").value_or("a4");
     const auto& pages = views::figurePageTable;
     const auto* page =
         std::ranges::find_if(pages, [&](const views::PageInfo& each) { return each.name == name; });
@@ -185,6 +184,20 @@ base::Result<views::FigureOptions> figureWish(const Arguments& arguments) {
         return Error{.message = "--group-by is namespace, or the key of a label"};
     if (figure.groupBy == "namespace") figure.groupBy = "";
     return figure;
+}
+
+// What moves shows the application as its figure does. So may a storyboard.
+base::Status addLiveFigure(const Arguments& arguments, ExportWish& wish) {
+    views::PictureOptions& options = wish.options;
+    const bool isOfScreen = options.subject == cluster::Subject::Application && !options.figure &&
+                            !firstGiven(arguments, {"--only", "--view"});
+    if (!isOfScreen && arguments.value("--subject") != "storyboard") return {};
+
+    auto figure = figureWish(arguments);
+    if (!figure) return figure.error();
+    options.liveFigure = *std::move(figure);
+    options.film = isOfScreen && wish.plays() && views::infoOf(wish.format).pixels;
+    return {};
 }
 
 views::Embedding embeddingOf(const Arguments& arguments, const views::FormatInfo& info) {
@@ -218,7 +231,7 @@ base::Result<ExportWish> chartWish(const Arguments& arguments, ExportWish wish) 
                                "--detail",    "--no-problems", "--side-file",     "--size",
                                "--scale",     "--only",        "--view",          "--transparent",
                                "--no-legend", "--no-caption",  "--with-document", "--with-secrets",
-                               "--film",      "--fps",         "--strict",        "--variant"});
+                               "--film",      "--fps",         "--strict"});
     if (useless) return Error{.message = std::string(useless) + " cannot be used with --chart"};
 
     const auto choice = chartNamed(arguments.value("--chart").value_or(""));
@@ -255,6 +268,8 @@ base::Result<Arguments> exportArguments(const std::vector<std::string>& words) {
                              inputOption("--side-file"),
                              {"--variant"},
                              {"--strict", false},
+                             {"--no-search", false},
+                             {"--lose"},
                              {"--size"},
                              {"--scale"},
                              {"--only"},
@@ -279,6 +294,11 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     wish.path = QString::fromStdString(*to);
     if (arguments.has("--variant") && arguments.values("--apply").empty())
         return Error{.message = "--variant chooses among the folders of --apply"};
+    wish.lose = arguments.value("--lose");
+    wish.drawsFolder =
+        std::ranges::any_of(arguments.values("--apply"), [](const std::string& path) {
+            return QFileInfo(QString::fromStdString(path)).isDir();
+        });
     if (arguments.has("--chart")) return chartWish(arguments, std::move(wish));
     if (views::chartEndingOf(wish.path) == "csv")
         return Error{.message = "a .csv file has the values of a chart, so it needs --chart"};
@@ -290,7 +310,9 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     wish.format = info->format;
 
     // Slides take the options of an animation.
-    wish.film.wholeStory = arguments.value("--film") == "story";
+    const bool tellsLoss =
+        wish.lose && !arguments.has("--film") && info->nature == views::Nature::Film;
+    wish.film.wholeStory = tellsLoss || arguments.value("--film") == "story";
     views::FormatInfo slides = *info;
     slides.nature = views::Nature::Film;
     if (wish.film.wholeStory && wish.format == views::PictureFormat::Pdf) info = &slides;
@@ -330,16 +352,13 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
         options.figure = *std::move(figure);
         options.figure->kind = kind;
     }
+    if (const base::Status live = addLiveFigure(arguments, wish); !live) return live.error();
     options.transparent = arguments.has("--transparent");
     options.legend = !arguments.has("--no-legend");
     options.caption = !arguments.has("--no-caption");
     options.embedding = embeddingOf(arguments, *info);
     wish.sideFile = arguments.value("--side-file");
     wish.strict = arguments.has("--strict");
-    wish.drawsFolder =
-        std::ranges::any_of(arguments.values("--apply"), [](const std::string& path) {
-            return QFileInfo(QString::fromStdString(path)).isDir();
-        });
     wish.only = arguments.values("--only");
     if (const auto text = arguments.value("--view")) {
         if (!wish.only.empty())
@@ -358,7 +377,7 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
             return Error{.message = "--size is WIDTHxHEIGHT, each from 16 to 16384, not \"" +
                                     *text + "\""};
         options.size = *size;
-    } else if (!web && wish.only.empty() && options.view.isNull()) {
+    } else if (!web && !options.film && wish.only.empty() && options.view.isNull()) {
         options.size = info->nature == views::Nature::Film ? QSize(960, 600) : QSize(1600, 1000);
     }
     if (const auto text = arguments.value("--scale")) {

@@ -22,11 +22,18 @@ struct ExportWish {
     std::optional<views::Theme> theme; // Without one a web page follows the reader's system.
     std::string language = "en";
     std::optional<std::string> sideFile;
-    bool drawsFolder = false;         // An object that the cluster refuses is then only a warning.
-    bool strict = false;              // A correction that matches nothing is an error.
+    std::optional<std::string>
+        lose;                 // The machine that loses its power, or "worker" for the busiest.
+    bool drawsFolder = false; // An object that the cluster refuses is then only a warning.
+    bool strict = false;      // A correction that matches nothing is an error.
     std::optional<ChartChoice> chart; // It is written in place of a picture.
     QString chartTitle;
 
+    // The options of the application's figure, be it a still or a live one. Null without either.
+    views::FigureOptions* applicationFigure() {
+        if (options.isPaperBoard()) return &*options.figure;
+        return options.liveFigure ? &*options.liveFigure : nullptr;
+    }
     bool plays() const {
         return film.wholeStory || views::infoOf(format).nature == views::Nature::Film;
     }

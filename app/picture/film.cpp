@@ -5,6 +5,7 @@
 #include "machines/options.h"
 #include "story/storyboard.h"
 #include "views/export/film_writer.h"
+#include "views/style/stock.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
@@ -102,32 +103,45 @@ base::Result<std::shared_ptr<const story::Storyboard>> storyboardOf(const histor
         story::storyboardOf(frame.story, frame.picture->now, pictureAt, frame.stories));
 }
 
+base::Status runToFilmEnd(Player& player, const FilmOptions& film, const std::atomic<bool>* stop) {
+    const sim::Time at = player.displayed().at;
+    if (const base::Status told = film.wholeStory ? checkStory(*player.moment()) : base::Status();
+        !told)
+        return told;
+
+    const double begin = calmBegin(player, film.fromLastAction || film.wholeStory);
+    const double end = begin + film.seconds * 1000;
+    const sim::Time farthest = at + (film.wholeStory ? longestToConclusion : longestSearch);
+    const auto needsMore = [&] {
+        return film.wholeStory ? !isConcluded(player.moment()->frame) : player.shown() < end;
+    };
+    for (sim::Time known = at; needsMore() && known < farthest && !(stop && *stop);) {
+        known = known + stride;
+        player.seek(known);
+    }
+    player.scrub(begin);
+    return {};
+}
+
+void runToConclusion(Player& player) {
+    const sim::Time farthest = player.displayed().at + longestToConclusion;
+    for (sim::Time known = player.displayed().at;
+         known < farthest && isWithinStory(player.moment()->frame);) {
+        known = known + stride;
+        player.seek(known);
+    }
+}
+
 base::Result<std::unique_ptr<Player>>
 filmPlayer(document::Document document, const FilmOptions& film, const std::atomic<bool>* stop) {
     auto configuration = document.settings.configuration();
     if (!configuration) return configuration.error();
-    const auto wanted = [stop](sim::Duration, sim::Duration) { return !stop || !*stop; };
-    auto player = openPlayer(std::move(document), *configuration, wanted);
-    if (!player) return player;
-    const sim::Time at = player->displayed().at;
-    if (const base::Status told = film.wholeStory ? checkStory(*player->moment()) : base::Status();
-        !told)
-        return told.error();
 
-    const double begin = calmBegin(*player, film.fromLastAction || film.wholeStory);
-    const double end = begin + film.seconds * 1000;
-    const sim::Time farthest = at + (film.wholeStory ? longestToConclusion : longestSearch);
-    const auto needsMore = [&] {
-        return film.wholeStory ? !isConcluded(player->moment()->frame) : player->shown() < end;
-    };
-    sim::Time known = at;
-    while (needsMore() && known < farthest) {
-        if (stop && *stop) return std::unique_ptr<Player>();
-        known = known + stride;
-        player->seek(known);
-    }
-    player->scrub(begin);
-    return player;
+    const auto wanted = [stop](sim::Duration, sim::Duration) { return !stop || !*stop; };
+    auto player = openForExport(std::move(document), *configuration, wanted);
+    if (!player) return player;
+    if (const base::Status ran = runToFilmEnd(*player, film, stop); !ran) return ran.error();
+    return stop && *stop ? std::unique_ptr<Player>() : std::move(player);
 }
 
 ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
@@ -146,6 +160,9 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     views::PictureOptions options = wanted;
     options.transparent = false;
     options.film = true;
+    views::Stock stock;
+    stock.pixelRatio = options.pixelRatio;
+    options.stock = &stock;
     std::unique_ptr<views::FilmWriter> writer;
     QImage last;
     views::Transition transition;

@@ -35,6 +35,12 @@ base::Result<std::unique_ptr<Player>> filmPlayer(document::Document document,
                                                  const FilmOptions& film,
                                                  const std::atomic<bool>* stop = nullptr);
 
+// Does the same for a player that stands at the document's cursor.
+base::Status runToFilmEnd(Player& player, const FilmOptions& film,
+                          const std::atomic<bool>* stop = nullptr);
+// Goes on until the last action has its conclusion, for 30 simulated minutes at most.
+void runToConclusion(Player& player);
+
 // The movie time at which the stretch ends. The player stands at its beginning, before and after.
 double filmEnd(Player& player, const FilmOptions& film);
 // Whether the frame tells a person's action that has not come to its conclusion.

@@ -52,4 +52,16 @@ std::unique_ptr<Player> openAtOnce(document::Document document,
     return player;
 }
 
+std::unique_ptr<Player> openForExport(document::Document document,
+                                      const cluster::Configuration& configuration,
+                                      const document::Progress& progress) {
+    const sim::Duration all = document.cursor - sim::Time();
+    auto player = openAtOnce(std::move(document), configuration, progress, worthOneReplay);
+    while (player && player->awaitsPast()) {
+        if (!progress(all * player->pastPercent() / 100, all)) return nullptr;
+        player->replayPast();
+    }
+    return player;
+}
+
 } // namespace maqueta::app

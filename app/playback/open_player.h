@@ -25,4 +25,12 @@ std::unique_ptr<Player> openAtOnce(document::Document document,
                                    const document::Progress& progress,
                                    sim::Duration longRun = document::longRun);
 
+inline constexpr sim::Duration worthOneReplay = sim::minutes(15);
+
+// Like openPlayer(), but it replays a run of some length only once. The rows of earlier actions
+// then have no verdicts of their own time, which no export shows.
+std::unique_ptr<Player> openForExport(document::Document document,
+                                      const cluster::Configuration& configuration,
+                                      const document::Progress& progress);
+
 } // namespace maqueta::app

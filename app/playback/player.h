@@ -42,6 +42,7 @@ public:
     // For a player of the document of `past->preview()`.
     void awaitPast(std::unique_ptr<PastReplay> past);
     bool awaitsPast() const { return past_ != nullptr; }
+    int pastPercent() const { return past_ ? past_->percent() : 100; }
     // Works for one tick. Answers when the replay has taken the place of the preview.
     std::optional<Reply> replayPast();
 

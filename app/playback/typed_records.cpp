@@ -20,7 +20,8 @@ bool needsRecord(const story::Written& written, const story::Story& story, bool 
 // The kubelet names the mirror of a static pod after its node.
 bool isMirror(const cluster::PodPicture& pod, const cluster::Picture& picture) {
     const cluster::MachinePicture* node = picture.machineAt(pod.machine);
-    return node && !pod.system && pod.workload == pod.name && pod.name.ends_with('-' + node->name);
+    return node && !pod.system && pod.workload == pod.name &&
+           pod.name.ends_with('-' + node->spec.name);
 }
 
 std::string kubeconfigOfTerminal(const cluster::World& world) {

@@ -19,6 +19,7 @@
 #include "app/window/experiments/other_ways.h"
 #include "app/window/experiments/placing_acts.h"
 #include "app/window/experiments/visitors_gauge.h"
+#include "app/window/figure/presented_figure.h"
 #include "app/window/files/file_commands.h"
 #include "app/window/frame/appearance.h"
 #include "app/window/frame/search.h"
@@ -38,6 +39,7 @@ void addFeatures(Workspace& workspace) {
     new EditorConnections(workspace, *objects);
     new RemedyOffer(workspace);
     new ViewOffer(workspace);
+    new PresentedFigure(workspace);
     new FileCommands(workspace, *objects);
     new ClientCommands(workspace);
     new PlacingActs(workspace);

@@ -223,7 +223,8 @@ struct ApplyObjects {
     std::vector<base::Json> unapplied = {}; // The cluster refuses them, so only figures show them.
     // Objects that stand in no file, and that the others need, as in "Namespace/shop".
     std::vector<std::string> standIns = {};
-    bool forDrawing = false; // The cluster only tries the manifests out.
+    bool forDrawing = false;                 // The cluster only tries the manifests out.
+    std::vector<base::Json> foundCalls = {}; // See application/figure/found_calls.h.
     friend bool operator==(const ApplyObjects&, const ApplyObjects&) = default;
 };
 struct ScaleObject {

@@ -122,11 +122,16 @@ struct Quota {
 };
 struct Namespace {};
 
+// What a server outside the cluster is.
+enum class Outside : std::uint8_t { No, Store, Queue };
+
 // An object of any other kind (figure/other_kinds.h).
 struct Other {
     bool routes = false;   // Leads requests to Services.
     bool runsPods = false; // An operator runs pods for the object.
     Labels podLabels = {};
+    Outside outside = Outside::No;
+    std::vector<RouterLine> lines = {}; // Of a router whose rules are known.
 };
 
 // A vertex of the graph: any object, not a Kubernetes Node.
@@ -173,7 +178,8 @@ enum class EdgeOrigin : std::uint8_t {
     PullSecret,
     Tls,
     Guess, // No address was found.
-    SideFile
+    SideFile,
+    Search // A file beside the manifests has the address, or a ConfigMap that no pod mounts.
 };
 
 // Both ends are nodes of the graph. Two objects have at most one edge per type and port.
@@ -187,6 +193,22 @@ struct Edge {
     ObjectId refusedBy = {};   // The policy that blocks the call.
     bool guessed = false;
     std::string label = {}; // From a side file.
+    std::string file = {};  // Where a search has found the call,
+    std::size_t line = 0;   // counted from 1.
+};
+
+// A call that only figures show, because its address or its target is in no manifest.
+struct FoundCall {
+    ObjectId from = {}; // Empty when neither the path nor the text names a workload.
+    // The Service's workload if it has only one, and else the Service. Or else an externalId().
+    ObjectId to = {};
+    std::string file = {}; // Empty when a manifest has the address.
+    std::size_t line = 0;
+    std::string key = {}; // The name of the setting. Its value is never kept.
+    // The match has a scheme or a port. If false, it is only near a word such as "host".
+    bool isAddress = false;
+    Outside outside = Outside::No;
+    bool guessed = true;
 };
 
 struct Remedy {
@@ -233,6 +255,7 @@ struct Graph {
     std::vector<Node> others = {};      // Ids and manifests of the objects whose kind is not drawn.
     bool hidesCalls = false;            // A side file has removed some calls.
     bool isDesign = false;              // Its cluster has only tried the manifests out.
+    std::vector<FoundCall> foundCalls = {};
 
     // Returns null when there is no such node.
     const Node* find(const ObjectId& id) const;

@@ -2,6 +2,7 @@
 
 #include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
+#include "application/figure/found_calls.h"
 #include "application/graph_maker.h"
 #include "base/strings.h"
 #include "document/manifests.h"
@@ -104,6 +105,9 @@ std::shared_ptr<const application::Graph> applicationGraphOf(const history::Hist
     dropStandIns(applies, graph);
     separateWhatWasAsked(originals, graph);
     graph.isDesign = onlyTriesOut(history);
+    for (const cluster::ApplyObjects* apply : applies)
+        std::ranges::move(application::foundCallsFromJson(apply->foundCalls, graph),
+                          std::back_inserter(graph.foundCalls));
     return std::make_shared<const application::Graph>(std::move(graph));
 }
 

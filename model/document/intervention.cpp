@@ -324,6 +324,9 @@ constexpr auto tableOfActs = std::tuple(
                      a.standIns);
             io.flag({"forDrawing", "draw a design, whose pods are all blue", true}, a.forDrawing,
                     false);
+            io.someObjects(
+                {"foundCalls", "calls that files beside the manifests name, for figures", true},
+                a.foundCalls);
             auto validation = api::FieldValidation::Strict;
             io.choice({"validation", "unknown fields are refused"}, validation, validation);
         }),

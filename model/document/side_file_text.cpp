@@ -17,10 +17,11 @@ using application::SavedLayout;
 using application::SideFile;
 
 // Each is in the order of its enum.
-constexpr std::string_view roleNames = "workload store queue entry person",
-                           detailNames = "overview normal full",
-                           styleNames =
-                               "images ports names pods narrow listed folded no-shared no-frames";
+constexpr std::string_view
+    roleNames = "workload store queue entry person",
+    detailNames = "overview normal full",
+    styleNames =
+        "images ports names pods narrow listed folded no-shared no-frames all-lines store-lines";
 
 template <class Enum>
 std::string nameIn(std::string_view names, Enum value) {

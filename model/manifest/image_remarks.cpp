@@ -123,6 +123,11 @@ RemarkSubject subjectOf(const base::Sentence& remark) {
 }
 
 void addImageRemarks(Review& review, const cluster::World& world) {
+    // The authors of the files build their own images.
+    node::ImageTable table = world.kubeletOptions().images;
+    for (const ReviewedObject& object : review.accepted)
+        table.addRepositoriesOf(object.manifest.json);
+
     std::vector<std::pair<const ReviewedObject*, const Json*>> workloads;
     for (ReviewedObject& object : review.accepted) {
         const PodOfObject pod = podOf(object);
@@ -132,8 +137,7 @@ void addImageRemarks(Review& review, const cluster::World& world) {
             for (const Json& container : at(*pod.pod, "spec", list)) {
                 const std::string field =
                     pod.field + list + '[' + std::to_string(index++) + "].image";
-                if (base::Sentence says = remarkOnImage(container, world.kubeletOptions().images);
-                    !says.empty())
+                if (base::Sentence says = remarkOnImage(container, table); !says.empty())
                     object.remarks.push_back({field, std::move(says)});
             }
         }

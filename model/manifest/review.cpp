@@ -113,6 +113,7 @@ cluster::Intervention Review::act(std::string title) const {
     for (const RefusedObject& each : refusedObjects)
         if (drawsRefused || each.lacksDefinition) apply.unapplied.push_back(each.json);
     apply.forDrawing = isDesign;
+    apply.foundCalls = foundCalls;
 
     const auto isBuiltIn = [](const ReviewedObject& each) {
         return each.manifest.isExample || each.isStandIn();

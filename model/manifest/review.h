@@ -55,9 +55,10 @@ struct Review {
     std::vector<base::Error> refused;     // each with its place
     std::vector<base::Error> warnings;    // of the readers of files
     std::vector<RefusedObject> refusedObjects;
-    bool drawsRefused = false; // Otherwise figures show only those that lack a definition.
-    bool isDesign = false;     // See ApplyObjects::forDrawing.
-    api::Version version;      // of the cluster
+    bool drawsRefused = false;          // Otherwise figures show only those that lack a definition.
+    bool isDesign = false;              // See ApplyObjects::forDrawing.
+    api::Version version;               // of the cluster
+    std::vector<base::Json> foundCalls; // See ApplyObjects::foundCalls.
 
     // Nothing stands in the way, and there is nothing that a person should know first. Most files
     // have an image that the model does not know, so that alone is no reason to ask.

@@ -113,3 +113,4 @@ for story in scheduling failover recovery; do
     maqueta run --apply example:shop --script $story.jsonl --for 4m --out $story.maqueta >/dev/null
     maqueta export $story.maqueta --film story --fps 10 --size 1040x640 --no-legend --to "$pictures/$story.gif"
 done
+maqueta export --apply example:shop --subject application --lose worker --to "$pictures/lost-worker.gif"

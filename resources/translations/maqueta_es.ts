@@ -351,6 +351,10 @@
         <source>Service {service} leads to port {port}, but the image of {name} listens on {ports}.</source>
         <translation>El Service {service} lleva al puerto {port}, pero la imagen de {name} escucha en {ports}.</translation>
     </message>
+    <message>
+        <source>in {file}, line {line}</source>
+        <translation>en {file}, línea {line}</translation>
+    </message>
 </context>
 <context>
     <name>Beats</name>
@@ -1464,6 +1468,38 @@
     <message>
         <source>{cpu} CPU · {memory}</source>
         <translation>{cpu} CPU · {memory}</translation>
+    </message>
+    <message>
+        <source>The usual port is {port}.</source>
+        <translation>El puerto habitual es {port}.</translation>
+    </message>
+    <message>
+        <source>found in the folder&apos;s files</source>
+        <translation>hallada en los archivos de la carpeta</translation>
+    </message>
+    <message>
+        <source>new on {machine}</source>
+        <translation>nuevo en {machine}</translation>
+    </message>
+    <message>
+        <source>down</source>
+        <translation>caído</translation>
+    </message>
+    <message>
+        <source>{n} of {all} up</source>
+        <translation>{n} de {all} en pie</translation>
+    </message>
+    <message>
+        <source>A dashed call is likely, but not certain.</source>
+        <translation>Una llamada discontinua es probable, pero no segura.</translation>
+    </message>
+    <message>
+        <source>chart not fetched</source>
+        <translation>chart sin descargar</translation>
+    </message>
+    <message>
+        <source>shared volume</source>
+        <translation>volumen compartido</translation>
     </message>
 </context>
 <context>
@@ -4792,6 +4828,10 @@
     <message>
         <source>a lesson&apos;s animation may take %1 minutes at most</source>
         <translation>la animación de una lección puede durar %1 minutos como mucho</translation>
+    </message>
+    <message>
+        <source>there is no application to draw</source>
+        <translation>no hay ninguna aplicación que dibujar</translation>
     </message>
 </context>
 <context>
@@ -9730,6 +9770,10 @@
         <source>The nodes have %1 now. Nothing is built or copied: the model assumes that it works.</source>
         <translation>Los nodos ya tienen %1. No se construye ni se copia nada: el modelo supone que funciona.</translation>
     </message>
+    <message>
+        <source>A pod pulls the tag latest anyway, unless its imagePullPolicy is IfNotPresent or Never.</source>
+        <translation>Un pod descarga la etiqueta latest de todos modos, salvo que su imagePullPolicy sea IfNotPresent o Never.</translation>
+    </message>
 </context>
 <context>
     <name>Narrator</name>
@@ -13520,10 +13564,6 @@
         <translation>no existe la variante {name}; existen {known}</translation>
     </message>
     <message>
-        <source>more files that hold no manifest are skipped: {count}</source>
-        <translation>se omiten más archivos que no contienen manifiestos: {count}</translation>
-    </message>
-    <message>
         <source>this variant is drawn. These folders define its workloads too, and are left out: {others} (--variant NAME takes one of them)</source>
         <translation>se dibuja esta variante. Estas carpetas también definen sus cargas, y se omiten: {others} (--variant NOMBRE elige una de ellas)</translation>
     </message>
@@ -13570,6 +13610,26 @@
     <message>
         <source>the cluster has no &quot;{name}&quot; then</source>
         <translation>el clúster no tiene «{name}» en ese momento</translation>
+    </message>
+    <message>
+        <source>this chart cannot be rendered without {names}: run helm dependency build. {why}</source>
+        <translation>este chart no se puede generar sin {names}: ejecuta helm dependency build. {why}</translation>
+    </message>
+    <message>
+        <source>these dependencies are not fetched, and are drawn as dashed boxes: {names}</source>
+        <translation>estas dependencias no se han descargado, y se dibujan como cajas discontinuas: {names}</translation>
+    </message>
+    <message>
+        <source>this folder is too large, so only a part of it was searched for calls</source>
+        <translation>esta carpeta es demasiado grande, así que solo se han buscado llamadas en una parte</translation>
+    </message>
+    <message>
+        <source>skipped with {count} more files, because they hold no manifest</source>
+        <translation>se omite con {count} archivos más, porque no contienen ningún manifiesto</translation>
+    </message>
+    <message>
+        <source>this application is drawn. These folders hold others, and are left out: {others} (--variant NAME takes one of them)</source>
+        <translation>se dibuja esta aplicación. Estas carpetas contienen otras, y se omiten: {others} (--variant NOMBRE toma una de ellas)</translation>
     </message>
 </context>
 <context>
@@ -21397,6 +21457,18 @@
         <source>The model only assumes that {image} works, and answers its probe on the undeclared port {port}.</source>
         <translation>El modelo solo supone que {image} funciona, y que responde a su sonda en el puerto no declarado {port}.</translation>
     </message>
+    <message>
+        <source>The model does not simulate this change.</source>
+        <translation>El modelo no simula este cambio.</translation>
+    </message>
+    <message>
+        <source>Not simulated</source>
+        <translation>No se simula</translation>
+    </message>
+    <message>
+        <source>You change {process}</source>
+        <translation>Cambias {process}</translation>
+    </message>
 </context>
 <context>
     <name>StudentDoubts</name>
@@ -22893,6 +22965,14 @@
     <message>
         <source>no containerd</source>
         <translation>sin containerd</translation>
+    </message>
+    <message>
+        <source>It has no log yet. Correct its manifest.</source>
+        <translation>Aún no tiene registro. Corrige su manifiesto.</translation>
+    </message>
+    <message>
+        <source>imagePullPolicy Always ignores the image on its node</source>
+        <translation>imagePullPolicy Always ignora la imagen de su nodo</translation>
     </message>
 </context>
 <context>
@@ -25084,6 +25164,10 @@
         <source>Remove all corrections</source>
         <translation>Quitar todas las correcciones</translation>
     </message>
+    <message>
+        <source>Found calls</source>
+        <translation>Llamadas halladas</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::CourseConnections</name>
@@ -25446,6 +25530,69 @@
 <context>
     <name>maqueta::app::ExportDialog</name>
     <message>
+        <source>Export the picture</source>
+        <translation>Exportar la imagen</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportar…</translation>
+    </message>
+    <message>
+        <source>Side file</source>
+        <translation>Archivo auxiliar</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Copiar</translation>
+    </message>
+    <message>
+        <source>Written to %1</source>
+        <translation>Escrito en %1</translation>
+    </message>
+    <message>
+        <source>diagram.yaml</source>
+        <translation>diagrama.yaml</translation>
+    </message>
+    <message>
+        <source>Saved to %1</source>
+        <translation>Guardado en %1</translation>
+    </message>
+</context>
+<context>
+    <name>maqueta::app::ExportFields</name>
+    <message>
+        <source>Problems and hints</source>
+        <translation>Problemas y avisos</translation>
+    </message>
+    <message>
+        <source>With the title</source>
+        <translation>Con el título</translation>
+    </message>
+    <message>
+        <source>With the footer</source>
+        <translation>Con el pie</translation>
+    </message>
+    <message>
+        <source>Several pages, if one is too small</source>
+        <translation>Varias páginas, si una no basta</translation>
+    </message>
+    <message>
+        <source>The last action, to its conclusion</source>
+        <translation>La última acción, hasta su conclusión</translation>
+    </message>
+    <message>
+        <source>Begin before the last action</source>
+        <translation>Empezar antes de la última acción</translation>
+    </message>
+    <message>
+        <source>As written, without state</source>
+        <translation>Tal como está escrita, sin estado</translation>
+    </message>
+    <message>
+        <source>Transparent: no background</source>
+        <translation>Transparente: sin fondo</translation>
+    </message>
+    <message>
         <source>Legend</source>
         <translation>Leyenda</translation>
     </message>
@@ -25454,52 +25601,16 @@
         <translation>Frase al pie</translation>
     </message>
     <message>
-        <source>Export the picture</source>
-        <translation>Exportar la imagen</translation>
-    </message>
-    <message>
         <source>Format</source>
         <translation>Formato</translation>
     </message>
     <message>
+        <source>View</source>
+        <translation>Vista</translation>
+    </message>
+    <message>
         <source>What</source>
         <translation>Qué</translation>
-    </message>
-    <message>
-        <source>Theme</source>
-        <translation>Tema</translation>
-    </message>
-    <message>
-        <source>Scale</source>
-        <translation>Escala</translation>
-    </message>
-    <message>
-        <source>Export…</source>
-        <translation>Exportar…</translation>
-    </message>
-    <message>
-        <source>What is selected</source>
-        <translation>Lo seleccionado</translation>
-    </message>
-    <message>
-        <source>The view as it is</source>
-        <translation>La vista tal como está</translation>
-    </message>
-    <message>
-        <source>As in the window</source>
-        <translation>Como en la ventana</translation>
-    </message>
-    <message>
-        <source>Light</source>
-        <translation>Claro</translation>
-    </message>
-    <message>
-        <source>Dark</source>
-        <translation>Oscuro</translation>
-    </message>
-    <message>
-        <source>Length</source>
-        <translation>Duración</translation>
     </message>
     <message>
         <source>Title</source>
@@ -25510,8 +25621,40 @@
         <translation>Página</translation>
     </message>
     <message>
+        <source>Detail</source>
+        <translation>Detalle</translation>
+    </message>
+    <message>
         <source>Namespaces</source>
         <translation>Namespaces</translation>
+    </message>
+    <message>
+        <source>Theme</source>
+        <translation>Tema</translation>
+    </message>
+    <message>
+        <source>Scale</source>
+        <translation>Escala</translation>
+    </message>
+    <message>
+        <source>Length</source>
+        <translation>Duración</translation>
+    </message>
+    <message>
+        <source> s of animation</source>
+        <translation> s de animación</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Vista general</translation>
+    </message>
+    <message>
+        <source>Normal</source>
+        <translation>Normal</translation>
+    </message>
+    <message>
+        <source>Every object</source>
+        <translation>Todos los objetos</translation>
     </message>
     <message>
         <source>Control plane</source>
@@ -25530,104 +25673,20 @@
         <translation>Aplicación</translation>
     </message>
     <message>
-        <source>The lesson, with its sentences</source>
-        <translation>La lección, con sus frases</translation>
-    </message>
-    <message>
-        <source>Transparent: no background</source>
-        <translation>Transparente: sin fondo</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>Vista</translation>
-    </message>
-    <message>
-        <source>As written, without state</source>
-        <translation>Tal como está escrita, sin estado</translation>
-    </message>
-    <message>
-        <source> s of animation</source>
-        <translation> s de animación</translation>
-    </message>
-    <message>
-        <source>Print layout</source>
-        <translation>Diseño de impresión</translation>
-    </message>
-    <message>
-        <source>The whole diagram</source>
-        <translation>Todo el diagrama</translation>
-    </message>
-    <message>
-        <source>Problems and hints</source>
-        <translation>Problemas y avisos</translation>
-    </message>
-    <message>
-        <source>Detail</source>
-        <translation>Detalle</translation>
-    </message>
-    <message>
-        <source>Side file</source>
-        <translation>Archivo auxiliar</translation>
-    </message>
-    <message>
-        <source>Overview</source>
-        <translation>Vista general</translation>
-    </message>
-    <message>
-        <source>Normal</source>
-        <translation>Normal</translation>
-    </message>
-    <message>
-        <source>Every object</source>
-        <translation>Todos los objetos</translation>
-    </message>
-    <message>
-        <source>With the title</source>
-        <translation>Con el título</translation>
-    </message>
-    <message>
-        <source>With the footer</source>
-        <translation>Con el pie</translation>
-    </message>
-    <message>
-        <source>Several pages, if one is too small</source>
-        <translation>Varias páginas, si una no basta</translation>
-    </message>
-    <message>
-        <source>Begin before the last action</source>
-        <translation>Empezar antes de la última acción</translation>
-    </message>
-    <message>
-        <source>Architecture: who talks to whom</source>
-        <translation>Arquitectura: quién habla con quién</translation>
-    </message>
-    <message>
-        <source>Storyboard of the last action</source>
-        <translation>Viñetas de la última acción</translation>
-    </message>
-    <message>
         <source>Inside etcd</source>
         <translation>Dentro de etcd</translation>
     </message>
     <message>
-        <source>Copy</source>
-        <translation>Copiar</translation>
+        <source>As in the window</source>
+        <translation>Como en la ventana</translation>
     </message>
     <message>
-        <source>Written to %1</source>
-        <translation>Escrito en %1</translation>
+        <source>Light</source>
+        <translation>Claro</translation>
     </message>
     <message>
-        <source>The last action, to its conclusion</source>
-        <translation>La última acción, hasta su conclusión</translation>
-    </message>
-    <message>
-        <source>Slides of the last action, step by step</source>
-        <translation>Diapositivas de la última acción</translation>
-    </message>
-    <message>
-        <source>diagram.yaml</source>
-        <translation>diagrama.yaml</translation>
+        <source>Dark</source>
+        <translation>Oscuro</translation>
     </message>
     <message>
         <source>There is no storyboard: %1.</source>
@@ -25638,8 +25697,36 @@
         <translation>La última acción no tiene viñetas ni diapositivas: %1.</translation>
     </message>
     <message>
-        <source>Saved to %1</source>
-        <translation>Guardado en %1</translation>
+        <source>The lesson, with its sentences</source>
+        <translation>La lección, con sus frases</translation>
+    </message>
+    <message>
+        <source>Architecture: who talks to whom</source>
+        <translation>Arquitectura: quién habla con quién</translation>
+    </message>
+    <message>
+        <source>Print layout</source>
+        <translation>Diseño de impresión</translation>
+    </message>
+    <message>
+        <source>Storyboard of the last action</source>
+        <translation>Viñetas de la última acción</translation>
+    </message>
+    <message>
+        <source>Slides of the last action, step by step</source>
+        <translation>Diapositivas de la última acción</translation>
+    </message>
+    <message>
+        <source>The whole diagram</source>
+        <translation>Todo el diagrama</translation>
+    </message>
+    <message>
+        <source>What is selected</source>
+        <translation>Lo seleccionado</translation>
+    </message>
+    <message>
+        <source>The view as it is</source>
+        <translation>La vista tal como está</translation>
     </message>
 </context>
 <context>
@@ -27580,10 +27667,6 @@ GPL-3.0-or-later</translation>
         <translation>Archivo y línea</translation>
     </message>
     <message>
-        <source>Text</source>
-        <translation>Texto</translation>
-    </message>
-    <message>
         <source>Tick all</source>
         <translation>Marcar todas</translation>
     </message>
@@ -27614,6 +27697,10 @@ GPL-3.0-or-later</translation>
     <message>
         <source>Choose…</source>
         <translation>Elegir…</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Clave</translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,7 @@
 #include "app/storage/snapshot_file.h"
 #include "base/bytes/base64.h"
 #include "base/strings.h"
+#include "cluster/defaults.h"
 #include "document/migrations.h"
 #include "document/picture_file.h"
 #include "document/preview.h"

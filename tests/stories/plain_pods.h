@@ -140,12 +140,12 @@ inline PlainPods plainPods(const cluster::World& world,
 }
 
 // A field that is added has to be named here, or this does not compile. Obstacles, containers,
-// claims and their node, tolerations and troubles have tests of their own.
+// claims and their node, tolerations, troubles and assumptions have tests of their own.
 inline std::string told(const cluster::PodPicture& pod) {
     const auto& [ns, name, uid, workload, workloadKind, revision, image, ip, machine, look, phase,
                  running, onlyRunning, system, resizing, reason, message, obstacle, restarts,
                  cpuMilli, memory, devices, created, calls, policies, containers, claims,
-                 volumeNode, labels, tolerations, trouble] = pod;
+                 volumeNode, labels, tolerations, trouble, assumption] = pod;
     std::string out = ns + "/" + name + " asks " + calls;
     for (const std::string& policy : policies) out += " | " + policy;
     for (const auto& [key, value] : labels) out.append(" | ").append(key).append("=").append(value);

@@ -190,6 +190,7 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
         options.hueOf = std::bind_front(&CanvasScene::hueOf, this);
     options.order = runOrderOf(frame_);
     if (!options.hueOf) options.order.cast = nullptr; // Without colours, a page sorts by name.
+    if (frame_.story && !frame_.story->isSetUp) options.storyBegin = frame_.story->action->at;
     if (options.subject != cluster::Subject::Application || options.pageWidth > 0) return options;
     options.larger = boardZoom_.larger();
     if (marks_.selected.isEmpty()) return options;
@@ -477,7 +478,7 @@ CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
     if (given.onPaper || !given.positions.empty() || !given.notes.empty()) {
         look.scale =
             std::min({look.scale, room.width() / all.width(), room.height() / all.height()});
-        if (look.stock)
+        if (look.isOfWindow())
             look.scale = std::max(look.scale, look.smallestText() / diagram::largestCardWords);
         setLook(look);
         all = extent();

@@ -3,13 +3,15 @@
 #include <gif_lib.h>
 
 #include <algorithm>
-#include <map>
+#include <climits>
+#include <unordered_map>
 #include <vector>
 
 namespace maqueta::views {
 namespace {
 
-constexpr std::size_t mostColours = 256;
+constexpr std::size_t paletteSize = 256, mostColours = paletteSize - 1;
+constexpr GifByteType unchanged = mostColours; // It is transparent, so the last frame shows.
 
 int append(GifFileType* gif, const GifByteType* bytes, int size) {
     static_cast<QByteArray*>(gif->UserData)->append(reinterpret_cast<const char*>(bytes), size);
@@ -49,45 +51,76 @@ int apart(QRgb a, QRgb b) {
 // The place of the colour that is nearest.
 std::size_t nearest(const std::vector<QRgb>& chosen, QRgb colour) {
     std::size_t best = 0;
-    for (std::size_t i = 1; i < chosen.size(); ++i)
-        if (apart(chosen[i], colour) < apart(chosen[best], colour)) best = i;
+    int least = INT_MAX;
+    for (std::size_t i = 0; i < chosen.size() && least > 0; ++i)
+        if (const int distance = apart(chosen[i], colour); distance < least) {
+            least = distance;
+            best = i;
+        }
     return best;
 }
 
 // The picture is made of large even areas and of the edges of words: what is most frequent keeps
 // its colour exactly, so that no area is seen to change from frame to frame; of the rest, those
 // that are unlike all that was chosen come first.
-std::vector<QRgb> palette(const std::map<QRgb, int>& counts) {
+std::vector<QRgb> palette(const std::unordered_map<QRgb, int>& counts) {
+    constexpr int largeArea = 400; // pixels
     std::vector<std::pair<int, QRgb>> frequent;
     for (const auto& [colour, count] : counts) frequent.emplace_back(-count, colour);
     std::sort(frequent.begin(), frequent.end());
+
     std::vector<QRgb> chosen;
     for (const int least : {600, 150, 40, 1})
         for (const auto& [count, colour] : frequent) {
             if (chosen.size() == mostColours) return chosen;
-            if (chosen.empty() || apart(chosen[nearest(chosen, colour)], colour) >= least)
-                chosen.push_back(colour);
+
+            const int distance = -count >= largeArea ? 1 : least;
+            const auto isNear = [&, own = colour](QRgb other) {
+                return apart(other, own) < distance;
+            };
+            if (std::ranges::none_of(chosen, isNear)) chosen.push_back(colour);
         }
     return chosen;
 }
 
-Indexed indexed(const QImage& image) {
-    std::map<QRgb, int> counts;
-    const auto eachPixel = [&](const auto& use) {
-        for (int y = 0; y < image.height(); ++y) {
-            const QRgb* line = reinterpret_cast<const QRgb*>(image.constScanLine(y));
-            for (int x = 0; x < image.width(); ++x) use(line[x]);
+// Calls `use` with the colour, the place and the length of each run of pixels that have changed.
+void forEachChangedRun(const QImage& image, const QImage& before, QRect area, const auto& use) {
+    for (int y = 0; y < area.height(); ++y) {
+        const auto lineOf = [&](const QImage& one) {
+            return reinterpret_cast<const QRgb*>(one.constScanLine(area.y() + y)) + area.x();
+        };
+        const QRgb* line = lineOf(image);
+        const QRgb* old = before.isNull() ? nullptr : lineOf(before);
+
+        for (int x = 0; x < area.width();) {
+            if (old && old[x] == line[x]) {
+                ++x;
+                continue;
+            }
+
+            const int first = x;
+            while (x < area.width() && line[x] == line[first]) ++x;
+            use(line[first], std::ptrdiff_t(y) * area.width() + first, x - first);
         }
-    };
-    eachPixel([&](QRgb colour) { ++counts[colour]; });
+    }
+}
+
+Indexed indexed(const QImage& image, const QImage& before, QRect area) {
+    std::unordered_map<QRgb, int> counts;
+    forEachChangedRun(image, before, area,
+                      [&](QRgb colour, std::ptrdiff_t, int length) { counts[colour] += length; });
     const std::vector<QRgb> chosen = palette(counts);
-    std::map<QRgb, GifByteType> places;
+    std::unordered_map<QRgb, GifByteType> places;
     for (const auto& [colour, count] : counts)
         places[colour] = GifByteType(nearest(chosen, colour));
+
     Indexed out;
-    out.pixels.reserve(std::size_t(image.width()) * std::size_t(image.height()));
-    eachPixel([&](QRgb colour) { out.pixels.push_back(places.find(colour)->second); });
-    out.colours.resize(mostColours);
+    out.pixels.assign(std::size_t(area.width()) * std::size_t(area.height()), unchanged);
+    forEachChangedRun(image, before, area, [&](QRgb colour, std::ptrdiff_t at, int length) {
+        std::fill_n(out.pixels.begin() + at, length, places[colour]);
+    });
+
+    out.colours.resize(paletteSize);
     for (std::size_t i = 0; i < chosen.size(); ++i)
         out.colours[i] = {GifByteType(qRed(chosen[i])), GifByteType(qGreen(chosen[i])),
                           GifByteType(qBlue(chosen[i]))};
@@ -140,14 +173,15 @@ private:
     }
     bool writePending() {
         if (pending_.isEmpty()) return true;
-        const Indexed part = indexed(shown_.copy(pending_));
+        const Indexed part = indexed(shown_, written_, pending_);
+        written_ = shown_;
         GraphicsControlBlock control{};
         control.DisposalMode = DISPOSE_DO_NOT;
         control.DelayTime = std::min(lasts_, 0xffff);
-        control.TransparentColor = NO_TRANSPARENT_COLOR;
+        control.TransparentColor = unchanged;
         GifByteType extension[4];
         EGifGCBToExtension(&control, extension);
-        ColorMapObject* map = GifMakeMapObject(int(mostColours), part.colours.data());
+        ColorMapObject* map = GifMakeMapObject(int(paletteSize), part.colours.data());
         bool good = map &&
                     EGifPutExtension(gif_, GRAPHICS_EXT_FUNC_CODE, 4, extension) != GIF_ERROR &&
                     EGifPutImageDesc(gif_, pending_.x(), pending_.y(), pending_.width(),
@@ -168,9 +202,10 @@ private:
     QSize size_;
     QByteArray bytes_;
     GifFileType* gif_ = nullptr;
-    QImage shown_;  // the newest frame
-    QRect pending_; // what of it is not written yet
-    int lasts_ = 0; // hundredths of a second, so far
+    QImage shown_;   // the newest frame
+    QImage written_; // the frame before it
+    QRect pending_;  // what of it is not written yet
+    int lasts_ = 0;  // hundredths of a second, so far
     int count_ = 0;
     bool open_ = false;
 };

@@ -83,6 +83,15 @@ QString whyNoPixels(const Frame& frame, const PictureOptions& options) {
     return whyNoImage(Sheets(frame, options), options.pixelRatio);
 }
 
+QString whyEmpty(const Frame& frame, const PictureOptions& options) {
+    const auto& graph = frame.figureApplication();
+    const bool hasObjects = graph && (!graph->nodes.empty() || !graph->others.empty());
+    if (options.subject != cluster::Subject::Application || hasObjects ||
+        !frame.options().notes.empty())
+        return {};
+    return ExportText::tr("there is no application to draw");
+}
+
 QImage renderImage(const Frame& frame, const PictureOptions& options, const Progress& progress) {
     return Sheets(frame, options, progress).image(options.pixelRatio, progress);
 }
@@ -141,6 +150,9 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
                             PictureFormat format, const QString& path, FileWriter replace,
                             const Progress& progress) {
     using Kind = ExportOutcome::Kind;
+    if (const QString why = whyEmpty(source.frame, options); !why.isEmpty())
+        return {Kind::Failed, ExportText::tr("%1 is not written: %2").arg(shownPath(path), why)};
+
     bool left = false;
     const Progress asked = [&](double part) {
         left = left || (progress && !progress(part));

@@ -63,6 +63,8 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
 QSize sizeOf(const Frame& frame, const PictureOptions& options);
 // In words for the person who asked; empty when it can be drawn.
 QString whyNoPixels(const Frame& frame, const PictureOptions& options);
+// Says so if the Application view would show nothing. Otherwise it is empty.
+QString whyEmpty(const Frame& frame, const PictureOptions& options);
 // Its device pixel ratio is 1. Null when whyNoPixels() says why, and when it was left.
 QImage renderImage(const Frame& frame, const PictureOptions& options,
                    const Progress& progress = {});

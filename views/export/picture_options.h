@@ -17,6 +17,7 @@ namespace maqueta::views {
 
 struct PaintedShape;
 struct Written;
+class Stock;
 
 // When a format that has room for it gets the simulation. See document/own_text.h.
 enum class Embedding : quint8 { Never, UnlessOwnText, Always };
@@ -44,6 +45,11 @@ struct PictureOptions {
     Embedding embedding = Embedding::UnlessOwnText;
     // With these it is a figure for a document. Its page then decides the size and what is drawn.
     std::optional<FigureOptions> figure = {};
+    // With these the Application view and a storyboard show the application's figure, with the
+    // state of their moment. fixLiveFigure() lays it out, as `liveBoard`.
+    std::optional<FigureOptions> liveFigure = {};
+    std::shared_ptr<const diagram::Board> liveBoard = {};
+    Stock* stock = nullptr; // The frames of a film may share one.
     // They collect what is drawn, as those of Look do.
     std::vector<Written>* words = nullptr;
     std::vector<PaintedShape>* shapes = nullptr;

@@ -51,6 +51,7 @@ public:
         frame_.layout =
             std::make_shared<const diagram::LayoutOptions>(screenLayout(frame, options));
         if (options.presented) scene_.leaveRoomForButtons();
+        if (options.liveBoard) scene_.leaveNoRoomForControls();
         scene_.takeChoices(options.choices);
         scene_.setLook(lookAt(options.zoom));
         scene_.setFrame(frame_);
@@ -102,7 +103,7 @@ public:
                                           options_.transition);
         painter.restore();
         if (!all) return false;
-        const Look look{.theme = options_.theme};
+        const Look look{.theme = options_.theme, .stock = options_.stock};
         Drawing d(painter, look);
         drawCode(d);
 
@@ -157,6 +158,7 @@ private:
                 .scale = scale,
                 .presenting = options_.presented,
                 .words = options_.words,
+                .stock = options_.stock,
                 .controls = false,
                 .shapes = options_.shapes,
                 .film = options_.film && !options_.presented};
@@ -216,6 +218,7 @@ diagram::LayoutOptions screenLayout(const Frame& frame, const PictureOptions& op
     layout.subject = subjectThatDraws(frame, options);
     layout.store = frame.storeFocus();
     layout.local = modelText;
+    layout.liveFigure = options.liveBoard;
     for (const Part& part : options.only) layout.only.push_back(nameInLayout(part));
     if (!options.view.isNull()) {
         layout.wider = options.wider;

@@ -22,11 +22,13 @@ struct VideoKind {
 
 const VideoKind* kindOf(PictureFormat format) {
     static constexpr VideoKind webm{
-        "webm", "libvpx-vp9", {{"crf", "24"}, {"b", "0"}, {"deadline", "good"}, {"cpu-used", "4"}}};
+        "webm",
+        "libvpx-vp9",
+        {{"crf", "24"}, {"b", "0"}, {"deadline", "realtime"}, {"cpu-used", "7"}}};
     static constexpr VideoKind mp4{
         "mp4",
         "libx264",
-        {{"crf", "20"}, {"preset", "medium"}, {"tune", "animation"}, {"profile", "high"}}};
+        {{"crf", "20"}, {"preset", "superfast"}, {"tune", "animation"}, {"profile", "high"}}};
     if (format == PictureFormat::Webm) return &webm;
     if (format == PictureFormat::Mp4) return &mp4;
     return nullptr;
@@ -131,8 +133,8 @@ private:
             av_opt_set(codec_, name, value, AV_OPT_SEARCH_CHILDREN);
         stream_->time_base = codec_->time_base;
         scaler_ = sws_getContext(size_.width(), size_.height(), AV_PIX_FMT_BGRA, size_.width(),
-                                 size_.height(), AV_PIX_FMT_YUV420P, SWS_BICUBIC, nullptr, nullptr,
-                                 nullptr);
+                                 size_.height(), AV_PIX_FMT_YUV420P, SWS_FAST_BILINEAR, nullptr,
+                                 nullptr, nullptr);
         if (!scaler_) return false;
         const int* bt709 = sws_getCoefficients(SWS_CS_ITU709);
         sws_setColorspaceDetails(scaler_, bt709, 1, bt709, 0, 0, 1 << 16, 1 << 16);

@@ -49,13 +49,16 @@ struct Look {
     bool presenting = false;
     double letters = 1;                    // as large as a person wants them, of their own size
     std::vector<Written>* words = nullptr; // collects what is written; null = nobody asks
-    Stock* stock = nullptr;                // of the window; null = all is drawn anew
+    Stock* stock = nullptr;                // null = all is drawn anew
     bool paper = false;                    // A figure has a white ground and larger words.
     bool controls = true;                  // An export has no switches and no buttons.
     std::vector<PaintedShape>* shapes = nullptr; // Filled only together with `words`.
     double slide = 1;  // While presenting, the pixels of the screen for each one of the slide.
     bool film = false; // It is one frame of many.
     const KnownNames* names = nullptr;
+
+    // Only a window can scroll and zoom. A film has a stock, too.
+    bool isOfWindow() const { return stock && !film; }
 
     QColor operator()(Tone tone) const {
         const bool white = paper && tone == Tone::Canvas && theme == Theme::Light;

@@ -189,7 +189,8 @@ void WorkloadActs::prepare(const Moment& moment, Display& display) {
         auto* menu = new QMenu(workspace_.window);
         menu->setAttribute(Qt::WA_DeleteOnClose);
         fillFlaws(*menu, owner, *assumed);
-        menu->popup(QCursor::pos());
+        sign(*menu);
+        menu->popup(QCursor::pos() - QPoint(0, menu->sizeHint().height()));
     };
 }
 

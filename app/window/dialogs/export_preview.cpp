@@ -4,6 +4,7 @@
 #include "views/chrome/widgets.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/figure/figure_page.h"
+#include "views/export/figure/live_figure_layout.h"
 #include "views/export/figure/unused_corrections.h"
 #include "views/export/sheets.h"
 #include "views/style/fonts.h"
@@ -96,8 +97,9 @@ void ExportPreview::attempt() {
     const auto withoutWorker = qScopeGuard([this] { boards_->worker = nullptr; });
 
     overview_->hide();
+    if (!options.liveBoard) views::fixLiveFigure(frame, request_.options);
     remark_ = views::leftOutText(frame, options, request_.format);
-    isData() ? showText() : showPicture();
+    if (!awaitsBoard_) isData() ? showText() : showPicture();
 
     progress_->setVisible(awaitsBoard_);
     picture_->setDisabled(awaitsBoard_);

@@ -117,6 +117,7 @@ void ImportReview::read() {
     for (const QString& file : std::as_const(files_)) paths.emplace_back(file.toStdString());
     jobs_.cancel();
     InputOptions options = form_->options();
+    options.searches = true;
     const auto moment = session_.latest();
     options.version = moment && !form_->wantsNewCluster() ? moment->frame.picture->version
                                                           : session_.newVersion();
@@ -159,8 +160,10 @@ void ImportReview::judge(ManifestInput input) {
     session_.ask(
         [read = std::move(input), isNew = form_->wantsNewCluster(),
          adapts = form_->options().adapts, version = session_.newVersion()](const Player& player) {
-            return std::make_shared<const manifest::Review>(reviewOf(
-                read.objects, read.warnings, adapts, isNew ? *playerOf({}, version) : player));
+            manifest::Review review = reviewOf(read.objects, read.warnings, adapts,
+                                               isNew ? *playerOf({}, version) : player);
+            review.foundCalls = read.foundCalls;
+            return std::make_shared<const manifest::Review>(std::move(review));
         },
         this,
         [this, edits = edits_](std::shared_ptr<const manifest::Review> review) {

@@ -60,6 +60,9 @@ CorrectionsBar::CorrectionsBar(const views::Frame& frame, Session& session,
 
     addButton(tr("Find calls…"),
               [this] { searchIn(askFolder(this, tr("Folder with settings or sources"))); });
+    const bool hasFinds = std::ranges::any_of(graph_->foundCalls,
+                                              [](const auto& call) { return !call.file.empty(); });
+    addMenu(tr("Found calls"), &CorrectionsBar::fillFound)->setVisible(hasFinds);
     add_ = addButton(tr("Add a box…"), [this] { canvas_.commands().addExternal(); });
     hidden_ = addMenu(tr("Hidden"), &CorrectionsBar::fillHidden);
     arrange_ = addButton(tr("Arrange anew"), [this] {
@@ -109,6 +112,25 @@ QToolButton* CorrectionsBar::addMenu(const QString& text, void (CorrectionsBar::
         (this->*fill)(*menu);
     });
     return button;
+}
+
+// Each entry says where its call was found. Unticking it removes the call from the figure.
+void CorrectionsBar::fillFound(QMenu& menu) {
+    for (const application::FoundCall& found : graph_->foundCalls) {
+        if (found.file.empty()) continue;
+
+        const SideFile::Call hiding{.from = found.from.text(), .to = found.to.text(), .hide = true};
+        const std::string text = found.from.name + " → " + found.to.name + "   " + found.file +
+                                 ':' + std::to_string(found.line);
+        QAction* entry = menu.addAction(
+            views::menuAsIs(views::toQString(text)), this, [this, hiding](bool isDrawn) {
+                change([&](SideFile& side) {
+                    isDrawn ? void(std::erase(side.calls, hiding)) : side.setCall(hiding);
+                });
+            });
+        entry->setCheckable(true);
+        entry->setChecked(std::ranges::count(sideFile().calls, hiding) == 0);
+    }
 }
 
 void CorrectionsBar::fillHidden(QMenu& menu) {

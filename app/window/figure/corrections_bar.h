@@ -39,6 +39,7 @@ protected:
 private:
     QToolButton* addButton(const QString& text, const std::function<void()>& does = {});
     QToolButton* addMenu(const QString& text, void (CorrectionsBar::*fill)(QMenu&));
+    void fillFound(QMenu& menu);
     void fillHidden(QMenu& menu);
     void fillSideFile(QMenu& menu);
     void take(const application::SideFile& side);

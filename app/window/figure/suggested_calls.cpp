@@ -15,7 +15,7 @@
 namespace maqueta::app {
 namespace {
 
-constexpr int tickColumn = 0, callerColumn = 1, targetColumn = 2, fileColumn = 3, textColumn = 4;
+constexpr int tickColumn = 0, callerColumn = 1, targetColumn = 2, fileColumn = 3, keyColumn = 4;
 
 } // namespace
 
@@ -29,8 +29,7 @@ SuggestedCalls::SuggestedCalls(const QString& folder,
     setWindowTitle(tr("Calls found in %1").arg(views::shownPath(folder)));
     state_->setText(tr("Searching…"));
     progress_->setRange(0, 0);
-    rows_->setHeaderLabels(
-        {QString(), tr("Caller"), tr("Target"), tr("File and line"), tr("Text")});
+    rows_->setHeaderLabels({QString(), tr("Caller"), tr("Target"), tr("File and line"), tr("Key")});
     rows_->setRootIsDecorated(false);
     rows_->setTextElideMode(Qt::ElideMiddle);
     rows_->setAccessibleName(windowTitle());
@@ -59,6 +58,8 @@ SuggestedCalls::SuggestedCalls(const QString& folder,
 
 void SuggestedCalls::showFinds(FolderFinds found) {
     calls_ = std::move(found.calls);
+    std::erase_if(calls_,
+                  [](const auto& call) { return call.outside != application::Outside::No; });
     QStringList said{tr("Text files read: %1.").arg(found.files)};
     said << (calls_.empty()
                  ? tr("None has a Service as a host, apart from the calls that are drawn.")
@@ -77,11 +78,11 @@ void SuggestedCalls::addRow(application::FoundCall& call) {
     const QString place =
         views::toQString(call.file).section('/', 1) + ':' + QString::number(call.line);
     auto* row = new QTreeWidgetItem(rows_, {QString(), QString(), views::toQString(call.to.name),
-                                            place, views::toQString(call.text)});
+                                            place, views::toQString(call.key)});
     row->setCheckState(tickColumn,
                        call.isAddress && !call.from.empty() ? Qt::Checked : Qt::Unchecked);
     row->setFlags(row->flags().setFlag(Qt::ItemIsUserCheckable, !call.from.empty()));
-    for (const int column : {fileColumn, textColumn})
+    for (const int column : {fileColumn, keyColumn})
         row->setToolTip(column, views::paragraphAsIs(row->text(column)));
 
     auto* caller = new QComboBox(rows_);

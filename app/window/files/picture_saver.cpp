@@ -12,6 +12,7 @@
 #include "base/recover.h"
 #include "document/own_text.h"
 #include "picture/worker_picture.h"
+#include "views/export/figure/live_figure_layout.h"
 #include "views/export/report/lesson_sheet.h"
 #include "views/export/sheets.h"
 #include "views/export/slides.h"
@@ -72,8 +73,10 @@ public:
     }
     // The figure's missing boards are then laid out in the background. This must outlive their use.
     void layOutFor(views::PictureOptions& options) {
-        if (!options.figure) return;
-        auto& boards = options.figure->boards;
+        if (options.figure) layOutFor(options.figure->boards);
+        if (options.liveFigure) layOutFor(options.liveFigure->boards);
+    }
+    void layOutFor(std::shared_ptr<diagram::BoardCache>& boards) {
         boards = std::make_shared<diagram::BoardCache>(boards ? *boards : diagram::BoardCache());
 
         boards->worker = [this, cache = boards.get()](const diagram::BoardCache::Task& task) {
@@ -261,13 +264,25 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
     const views::FormatInfo* typed = views::formatOfFile(path);
     if (!typed) return refuse(tr("A picture's name ends in %1.").arg(views::endingsText()));
     if (const QString lacks = views::whyNotWritten(*typed); !lacks.isEmpty()) return refuse(lacks);
-    if (typed->nature == views::Nature::Film) options.figure.reset();
+    if (typed->nature == views::Nature::Film) {
+        if (options.isPaperBoard()) options.liveFigure = options.figure;
+        options.figure.reset();
+        options.film = typed->pixels;
+    }
     if (typed->nature != views::Nature::Drawn) options.presented = false;
     ExportProgress progress(tr("Writing %1…").arg(QFileInfo(path).fileName()), jobs_,
                             workspace_.window);
+    if (const QString why = views::whyEmpty(source.frame, options); !why.isEmpty())
+        return refuse(
+            views::ExportText::tr("%1 is not written: %2").arg(views::shownPath(path), why));
+
+    progress.layOutFor(options);
+    views::fixLiveFigure(source.frame, options);
     views::ExportOutcome outcome;
-    if (typed->format == views::PictureFormat::Html ||
-        (typed->format == views::PictureFormat::Pdf && film.wholeStory)) {
+    if (progress.wasCancelled()) {
+        outcome = {views::ExportOutcome::Kind::Cancelled};
+    } else if (typed->format == views::PictureFormat::Html ||
+               (typed->format == views::PictureFormat::Pdf && film.wholeStory)) {
         // The box that was ticked for a picture does not put the document on a web page.
         if (wish.format() != typed->format) options.embedding = views::Embedding::Never;
         outcome = webPageOf(pageWorkOf(source, options, film, path), options, path, progress);
@@ -275,7 +290,6 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
         film.seconds = std::min(film.seconds, FilmOptions::longest);
         outcome = filmOf(source, options, film, typed->format, path, progress);
     } else {
-        progress.layOutFor(options);
         outcome = views::exportPicture(source, options, typed->format, path, platform::replaceFile,
                                        std::ref(progress));
     }
@@ -350,6 +364,7 @@ void PictureSaver::copyOf(const views::ExportSource& source) {
 void PictureSaver::putOnClipboard(const views::Frame& frame, views::PictureOptions options) {
     ExportProgress progress(tr("Arranging the diagram…"), jobs_, workspace_.window);
     progress.layOutFor(options);
+    views::fixLiveFigure(frame, options);
     views::Sheets sheets(frame, options);
     if (progress.wasCancelled()) return;
 

@@ -1,6 +1,7 @@
 #include "application/figure/call_search.h"
 
 #include "application/figure/tiers.h"
+#include "application/finding/addresses.h"
 #include "base/strings.h"
 
 #include <algorithm>
@@ -75,6 +76,25 @@ std::string_view valueAfter(std::string_view text, std::string_view key) {
     return base::trimmed(rest.substr(0, rest.find_first_of(",}\n")), " \t\r\"'");
 }
 
+// Returns "DB_URL" of `export DB_URL=…`, `"DB_URL": …` and `- DB_URL=…`, or an empty text.
+std::string keyOfLine(std::string_view line) {
+    constexpr std::size_t longestKey = 60;
+    const std::size_t sign = line.find_first_of("=:");
+    if (sign == std::string_view::npos || line.substr(sign).starts_with("://")) return {};
+
+    const std::string_view before = base::trimmed(line.substr(0, sign), " \t\"'");
+    const auto first = std::find_if_not(before.rbegin(), before.rend(), isHostLetter).base();
+    std::string key(first, before.end());
+    return key.size() <= longestKey ? key : std::string();
+}
+
+// Samples have such names, and the others mean the computer of a developer.
+bool isPlaceholderHost(std::string_view host) {
+    return !base::contains(host, '.') || base::contains(host, ".svc") || host.starts_with("your") ||
+           host.starts_with("localhost") || host.ends_with(".local") ||
+           host.ends_with("docker.internal");
+}
+
 bool isCustomVersion(std::string_view apiVersion) {
     const std::string_view group = base::cut(apiVersion, '/').first;
     return base::contains(group, '.') && !group.ends_with(".k8s.io");
@@ -96,9 +116,15 @@ CallSearch::CallSearch(const Graph& graph) : graph_(graph) {
         callIt(node.id.name, node.id);
         workloads_[1][stemOfName(imageNameOf(*workload))].insert(node.id);
     }
-    for (const Edge& edge : graph.edges)
-        if (edge.type == EdgeType::Selects && !isKnownStore(*graph.find(edge.to)))
-            callIt(edge.from.name, edge.to);
+    for (const Edge& edge : graph.edges) {
+        if (edge.type == EdgeType::Calls && !edge.guessed)
+            certainCalls_.emplace(edge.from, edge.to);
+        if (edge.type != EdgeType::Selects) continue;
+
+        behind_[edge.from].insert(edge.to);
+        if (!isKnownStore(*graph.find(edge.to))) callIt(edge.from.name, edge.to);
+    }
+    for (const FoundCall& call : graph.foundCalls) outside_.addPublic(call.to.name);
     addShortNames();
 }
 
@@ -136,7 +162,7 @@ ObjectId CallSearch::workloadNamed(std::string_view name) const {
 ObjectId CallSearch::serviceAt(std::string_view host, const ObjectId& caller) const {
     const auto [name, domain] = base::cut(host, '.');
     ObjectId found;
-    for (auto [at, end] = services_.equal_range(std::string(name)); at != end; ++at) {
+    for (auto [at, end] = services_.equal_range(name); at != end; ++at) {
         const ObjectId& service = at->second;
         // Manifests often get their namespace only when they are applied.
         const bool mayBeIt =
@@ -160,7 +186,7 @@ ObjectId CallSearch::ownerOf(const std::string& path) const {
 void CallSearch::read(const std::string& path, std::string_view text) {
     const bool isManifest =
         base::contains(text, "apiVersion:") && base::contains(text, "\nmetadata:");
-    const FoundCall find{ownerOf(path), {}, path, 0, {}};
+    const FoundCall find{ownerOf(path), {}, path};
     isManifest ? readCustomObjects(text, find) : readText(text, find);
 }
 
@@ -201,30 +227,58 @@ void CallSearch::readLine(std::string_view line, FoundCall find) {
     if (line.size() > longestLine) return;
 
     const std::string lower = base::lowerCase(line);
+    if (!find.from.empty() && base::contains(line, "://")) readOutside(line, find);
     for (std::size_t begin = 0, end = 0; begin < lower.size(); begin = ++end) {
         if (lower[begin] == '-') continue; // As in ${HOST:-db}.
         while (end < lower.size() && isHostLetter(lower[end])) ++end;
-        find.to = serviceAt(std::string_view(lower).substr(begin, end - begin), find.from);
+        const std::string_view word = std::string_view(lower).substr(begin, end - begin);
+        if (!services_.contains(base::cut(word, '.').first)) continue;
+
+        find.to = serviceAt(word, find.from);
         if (find.to.empty()) continue;
 
         const std::size_t first = begin - std::min(begin, reach);
         const std::string before = lower.substr(first, begin - first),
                           after = lower.substr(end, reach);
         find.isAddress = isWrittenAsAddress(before, after);
-        find.text = base::validUtf8(line.substr(first, end - first + reach));
+        find.key = line.find_first_of("=:") < begin ? keyOfLine(line) : std::string();
         if (find.isAddress || isGivenAsHost(before, after)) add(find);
     }
 }
 
-void CallSearch::add(FoundCall find) {
-    std::set<ObjectId> behind;
-    for (const Edge& edge : graph_.edges)
-        if (edge.type == EdgeType::Selects && edge.from == find.to) behind.insert(edge.to);
-    const auto isIt = [&](const Edge& edge) {
-        return edge.type == EdgeType::Calls && edge.from == find.from && edge.to == find.to &&
-               !edge.guessed;
+// The manifests override a default in the sources, so a caller with such a server gets no other.
+void CallSearch::readOutside(std::string_view line, FoundCall find) {
+    find.key = keyOfLine(line);
+    if (find.key.empty()) return;
+
+    for (const auto& address : finding::addressesIn(line, {}, finding::TextSort::File)) {
+        find.outside = outsideServerAt(address.scheme, 0, {});
+        if (find.outside == Outside::No || isPlaceholderHost(address.host) ||
+            !serviceAt(address.host, find.from).empty() || hasServer(find.from, find.outside))
+            continue;
+
+        find.to = outside_.idOf(address.host, find.key);
+        find.isAddress = true;
+        add(find);
+    }
+}
+
+bool CallSearch::hasServer(const ObjectId& caller, Outside what) const {
+    const auto isSuch = [&](const ObjectId& workload) {
+        const Node& node = *graph_.find(workload);
+        return isKnownStore(node) && isQueue(node) == (what == Outside::Queue);
     };
-    if (behind.contains(find.from) || std::ranges::any_of(graph_.edges, isIt) ||
+    for (const auto& [service, workloads] : behind_)
+        if (certainCalls_.contains({caller, service}) && std::ranges::any_of(workloads, isSuch))
+            return true;
+    return std::ranges::any_of(graph_.foundCalls, [&](const FoundCall& call) {
+        return call.from == caller && call.outside == what;
+    });
+}
+
+void CallSearch::add(FoundCall find) {
+    const std::set<ObjectId>& behind = behind_[find.to];
+    if (behind.contains(find.from) || certainCalls_.contains({find.from, find.to}) ||
         finds_.size() >= mostFinds)
         return;
 

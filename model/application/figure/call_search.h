@@ -1,22 +1,14 @@
 // Searches texts beside the manifests, such as settings and sources, for the names of Services as
-// hosts. It parses no language, so what it finds is only a suggestion.
+// hosts, and for stores and queues outside the cluster. It parses no language, so what it finds is
+// only a suggestion.
 #pragma once
 
+#include "application/figure/found_calls.h"
 #include "application/graph.h"
 
 #include <array>
 
 namespace maqueta::application {
-
-struct FoundCall {
-    ObjectId from; // Empty when neither the path nor the text names a workload.
-    ObjectId to;   // The Service's workload if it has only one, and else the Service.
-    std::string file;
-    std::size_t line = 0;
-    std::string text; // The text around the match.
-    // The match has a scheme or a port. If false, it is only near a word such as "host".
-    bool isAddress = false;
-};
 
 class CallSearch {
 public:
@@ -38,10 +30,15 @@ private:
     ObjectId workloadNamed(std::string_view name) const;
     ObjectId serviceAt(std::string_view host, const ObjectId& caller) const;
     void readLine(std::string_view line, FoundCall find);
+    void readOutside(std::string_view line, FoundCall find);
+    bool hasServer(const ObjectId& caller, Outside what) const;
     void add(FoundCall find);
 
     const Graph& graph_;
-    std::multimap<std::string, ObjectId> services_; // By name.
+    std::multimap<std::string, ObjectId, std::less<>> services_; // By name.
+    std::map<ObjectId, std::set<ObjectId>> behind_;              // The workloads of each Service.
+    std::set<std::pair<ObjectId, ObjectId>> certainCalls_;
+    OutsideNames outside_;
     // Indexed by lettersOfName() and by stemOfName(). The last two have the names without a prefix
     // that most share, as a figure shows them.
     std::array<std::map<std::string, std::set<ObjectId>>, 4> workloads_;

@@ -31,6 +31,28 @@ void findMisspeltAccounts(Graph& graph) {
     }
 }
 
+// Manifests without a namespace get theirs when they are applied, and an address may tell which.
+void followAddressesIntoDefault(Graph& graph) {
+    std::set<std::string> namespaces;
+    for (const Node& node : graph.nodes)
+        if (node.as<Service>()) namespaces.insert(node.id.ns);
+
+    std::erase_if(graph.problems, [&](const Problem& problem) {
+        const ObjectId namesake{"Service", "default", problem.target.name};
+        if (problem.kind != Problem::Kind::Service || namespaces.contains(problem.target.ns) ||
+            !graph.find(namesake) || !graph.find(problem.object)->podLabels())
+            return false;
+
+        graph.edges.push_back({.type = EdgeType::Calls,
+                               .from = problem.object,
+                               .to = namesake,
+                               .port = problem.port,
+                               .origin = EdgeOrigin::Variable,
+                               .guessed = true});
+        return true;
+    });
+}
+
 // A further port often belongs to a sidecar.
 void noteMainPorts(Graph& graph) {
     std::map<ObjectId, std::set<std::int32_t>> ports;
@@ -64,6 +86,7 @@ Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& sid
     addOtherKinds(graph, detail == Detail::Full);
     resolveByOperators(graph);
     findMisspeltAccounts(graph);
+    followAddressesIntoDefault(graph);
     noteMainPorts(graph);
     addGuessedCalls(graph);
     applySideFile(side, graph);

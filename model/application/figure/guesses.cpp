@@ -2,6 +2,7 @@
 
 #include "api/codec/typed.h"
 #include "api/view/manifests.h"
+#include "application/figure/found_calls.h"
 #include "application/figure/other_kinds.h"
 #include "application/figure/tiers.h"
 #include "application/finding/addresses.h"
@@ -280,6 +281,8 @@ void dropGuessesOfJobs(Graph& graph) {
 void addGuessedCalls(Graph& graph) {
     dropGuessesOfJobs(graph);
     dropGuessesOfServers(graph);
+    addFoundCalls(graph);
+
     CallGuesser guesser(graph);
     for (const Node& node : graph.nodes)
         if (node.as<Policy>()) guesser.followPolicy(node);

@@ -5,8 +5,8 @@
 
 namespace maqueta::application {
 
-// Adds the calls that a NetworkPolicy allows between particular pods, and those to a database that
-// is named after a workload and has no other caller.
+// Adds Graph::foundCalls, the calls that a NetworkPolicy allows between particular pods, and those
+// to a database that is named after a workload and has no other caller.
 void addGuessedCalls(Graph& graph);
 
 // Returns the key of an app.kubernetes.io/ label that divides the workloads into groups. Empty if

@@ -1,6 +1,7 @@
 #include "application/figure/other_kinds.h"
 
 #include "api/view/manifests.h"
+#include "application/finding/addresses.h"
 #include "base/strings.h"
 
 namespace maqueta::application {
@@ -102,6 +103,28 @@ private:
     std::map<std::string, std::vector<const Node*>> byName_;
 };
 
+// Returns "/book" of "Host(`a`) && PathPrefix(`/book`)" for the matcher "Path".
+std::string argumentOf(std::string_view matcher, std::string_view rule) {
+    const std::size_t at = rule.find(matcher);
+    const auto pieces = base::split(rule.substr(std::min(at, rule.size())), '`');
+    return pieces.size() > 2 ? std::string(pieces[1]) : std::string();
+}
+
+std::vector<RouterLine> linesOfTraefik(const Node& route) {
+    std::vector<RouterLine> lines;
+    for (const Located& rule : Located{*route.manifest}.all("spec.routes"))
+        for (const Located& service : rule.all("services")) {
+            const base::Json& port = service.at("port").value;
+            const std::string ns = service.text("namespace");
+            lines.push_back({.host = argumentOf("Host", rule.text("match")),
+                             .path = argumentOf("Path", rule.text("match")),
+                             .ns = ns.empty() ? route.id.ns : ns,
+                             .service = service.text("name"),
+                             .port = finding::portNumberOf(port.dump())});
+        }
+    return lines;
+}
+
 // Operators label their pods with the resource's name, and begin the names of Services with it.
 bool willMake(const Node& resource, const Problem& problem, const Node& holder) {
     const std::string& name = resource.id.name;
@@ -177,6 +200,8 @@ Other factsOfOther(const Node& node) {
     if (node.id.kind == "VirtualService" && node.id.group.ends_with("istio.io"))
         facts.routes = std::ranges::any_of(
             spec.all("gateways"), [](const Located& gateway) { return gateway.text() != "mesh"; });
+
+    if (node.id.kind == "IngressRoute") facts.lines = linesOfTraefik(node);
 
     const bool isNoted =
         labelsAt(Located{*node.manifest}.at("metadata.annotations")).contains(runsPodsNote);

@@ -16,6 +16,9 @@ namespace maqueta::application {
 // The label that passes SideFile::groups on to the layout.
 inline constexpr const char* sideGroupLabel = "maqueta.dev/group";
 
+// The label of a Service that stands for a dependency which a Helm chart lacks.
+inline constexpr const char* missingChartLabel = "maqueta.dev/missing-chart";
+
 // Decides the shape of a box. A side file cannot give Monitor and FrontEnd, which only order boxes.
 enum class Role : std::uint8_t { Workload, Store, Queue, Entry, Person, Monitor, FrontEnd };
 
@@ -31,7 +34,9 @@ struct SavedLayout {
         Listed,
         Folded,
         NoShared,
-        NoFrames
+        NoFrames,
+        AllLines,
+        StoreLines
     };
     using Numbers = std::vector<double>;
 

@@ -58,6 +58,8 @@ Role roleOfWorkload(const Workload& workload) {
 
 // A Job with the image of a database is its client. An operator's kind or group names its product.
 Role roleOfNode(const Node& node) {
+    if (const auto* other = node.as<Other>(); other && other->outside != Outside::No)
+        return other->outside == Outside::Queue ? Role::Queue : Role::Store;
     if (!node.podLabels() || node.id.kind.ends_with("Job")) return Role::Workload;
     if (const auto* workload = node.as<Workload>()) return roleOfWorkload(*workload);
 
@@ -66,6 +68,20 @@ Role roleOfNode(const Node& node) {
 }
 
 } // namespace
+
+Outside outsideServerAt(std::string_view scheme, std::int32_t port, std::string_view key) {
+    const std::string lowerKey = base::lowerCase(key);
+    const std::vector<std::string_view> words = base::wordsOf(lowerKey, "_-.");
+    const bool namesDatabase = base::isAmong("db", words) || base::isAmong("database", words);
+
+    std::optional<Role> role = roleBy(&RoleRow::schemes, std::array{scheme});
+    if (!role) role = roleBy(&RoleRow::ports, std::array{std::to_string(port)});
+    if (!role && scheme.empty()) role = roleBy(&RoleRow::images, words);
+    if (!role && scheme.empty() && namesDatabase) role = Role::Store;
+
+    if (role == Role::Queue) return Outside::Queue;
+    return role == Role::Store ? Outside::Store : Outside::No;
+}
 
 std::string imageNameOf(const Workload& workload) {
     const std::string name = workload.mainImage.substr(workload.mainImage.rfind('/') + 1);

@@ -17,6 +17,9 @@ bool isQueue(const Node& node);
 // Returns whether the node is a tool for metrics, logs or traces.
 bool isMonitor(const Node& node);
 
+// Says what a server is, by the scheme or the port of its address, or else by the words of its key.
+Outside outsideServerAt(std::string_view scheme, std::int32_t port, std::string_view key);
+
 // Returns the image without registry, tag and digest.
 std::string imageNameOf(const Workload& workload);
 

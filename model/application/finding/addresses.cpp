@@ -27,6 +27,12 @@ constexpr std::string_view inwardWords[] = {"advertise", "advertised", "allowed"
 // A key that ends in one of these names something else that is written with a colon.
 constexpr std::string_view otherWords[] = {"image",    "images", "label", "labels", "password",
                                            "selector", "tag",    "tags",  "user",   "version"};
+// Anywhere in a key, as in DB_HOST_NAME or URL_ORDERS, these let a Service's name count.
+constexpr std::string_view hostWords[] = {"addr", "address",  "dsn", "endpoint",
+                                          "host", "hostname", "uri", "url"};
+// Unless the key ends in one of these.
+constexpr std::string_view partWords[] = {"database", "header", "key",    "mode",   "path",
+                                          "port",     "prefix", "scheme", "suffix", "type"};
 // These programs take a server's name as their argument.
 constexpr std::string_view clientPrograms[] = {"curl", "dig", "nc", "nslookup", "ping", "wget"};
 // What follows these schemes is a path, a bucket or an image.
@@ -69,7 +75,10 @@ Hint hintOf(std::string_view key) {
     // PGHOST is one word.
     const bool server = isAmong(words.back(), serverWords) || isAmong(lower, serverWords) ||
                         words.back().ends_with("host") || lower == "data source";
-    if (!server && isAmong("discovery", words)) return Hint::MayBeServer;
+    const bool hasHostWord =
+        !isAmong(words.back(), partWords) &&
+        std::ranges::any_of(words, [](const auto& word) { return isAmong(word, hostWords); });
+    if (!server && (hasHostWord || isAmong("discovery", words))) return Hint::MayBeServer;
     return server ? Hint::Server : Hint::None;
 }
 

@@ -4,6 +4,8 @@
 #include "api/kinds/namespace.h"
 #include "api/kinds/network/networking.h"
 #include "api/system_objects.h"
+#include "application/figure/found_calls.h"
+#include "application/figure/tiers.h"
 #include "application/finding/remedies.h"
 #include "base/strings.h"
 #include "traffic/http/ingress_controller.h"
@@ -148,18 +150,23 @@ public:
     CallFinder(Findings& findings, MentionCache& mentions)
         : findings_(findings), mentions_(mentions), policies_(policyTableOf(findings)) {
         for (const auto& [id, entry] : findings.entries())
-            for (const api::Reference& reference : entry.references)
-                if (base::isListed(reference.target.kind, "ConfigMap Secret") &&
-                    reference.keys.empty())
-                    wholeReaders_[reference.target].insert(id);
+            for (const api::Reference& reference : entry.references) {
+                if (!base::isListed(reference.target.kind, "ConfigMap Secret")) continue;
+
+                std::set<ObjectId>& readers = wholeReaders_[reference.target];
+                if (reference.keys.empty()) readers.insert(id);
+            }
     }
 
     void follow(const Entry& caller, const Mention& mention) {
+        const bool isOfAnother = mention.isGuess && wholeReaders_.contains(mention.source);
+        if (isOfAnother) return;
+
         const std::optional<ObjectId> id = serviceOf(caller, mention.address.host);
-        if (!id) return;
+        if (!id) return noteOutside(caller, mention);
         if (const Entry* service = findings_.find(*id)) call(caller, mention, *service);
         // What a Secret holds is never repeated, unless it is the name of a Service.
-        else if (mention.address.sure && mention.origin != EdgeOrigin::Secret &&
+        else if (mention.address.sure && !mention.isGuess && mention.origin != EdgeOrigin::Secret &&
                  !api::isAddOn(id->kind, id->ns, id->name) && !namesItself(caller, mention))
             addMissingService(caller, mention, *id);
     }
@@ -190,7 +197,35 @@ public:
                           : editingBackends(usePort(std::to_string(meant)), router, line, meant));
     }
 
+    // A host that any manifest names in the open is no secret, so the names come last.
+    void addOutsideCalls() {
+        for (auto& [host, call] : outsideCalls_) {
+            call.to = outsideNames_.idOf(host, call.key);
+            findings_.add(std::move(call));
+        }
+    }
+
 private:
+    void noteOutside(const Entry& caller, const Mention& mention) {
+        const Address& address = mention.address;
+        const std::string& key = mention.variable.empty() ? mention.key : mention.variable;
+        const Outside what = outsideServerAt(address.scheme, address.port, mention.variable);
+        const bool isHost = address.sure || (!mention.variable.empty() && address.port == 0 &&
+                                             base::contains(base::lowerCase(key), "host"));
+        if (what == Outside::No || !isHost || !base::contains(address.host, '.') ||
+            address.host.starts_with("localhost"))
+            return;
+
+        const auto readers = wholeReaders_.find(mention.source);
+        const bool isShared = readers != wholeReaders_.end() && readers->second.size() > 1;
+        if (mention.origin != EdgeOrigin::Secret) outsideNames_.addPublic(address.host);
+        outsideCalls_.emplace_back(address.host,
+                                   FoundCall{.from = caller.node.id,
+                                             .key = key,
+                                             .outside = what,
+                                             .guessed = isShared || mention.variable.empty()});
+    }
+
     // Returns the Service that a host's name means, or nothing for a host outside the cluster.
     std::optional<ObjectId> serviceOf(const Entry& caller, std::string_view host) const {
         for (const api::Located& alias :
@@ -275,7 +310,7 @@ private:
         const bool web = address.port == 80 || address.port == 443;
         const bool open = address.port == 0 || (address.portImplied && !web);
         if (!port && open && !service.ports.empty()) port = &service.ports.front();
-        if (!port && !open && (!address.sure || secret)) return;
+        if (!port && !open && (!address.sure || secret || mention.isGuess)) return;
         if (secret)
             noteCallInSecret(mention, called.node.id, port ? port->port : address.port);
         else
@@ -291,7 +326,8 @@ private:
                   mention.origin,  mention.found};
         // A bare name adds nothing to a call that is known with its port.
         if (address.port == 0 && asked_.contains({edge.from, edge.to})) return;
-        edge.guessed = mayIgnore(caller, mention, called);
+        edge.guessed = mention.isGuess || mayIgnore(caller, mention, called);
+        if (mention.isGuess) edge.origin = EdgeOrigin::Search;
         if (!edge.guessed) asked_.emplace(edge.from, edge.to);
         judge(caller, behind, port ? *port : ServicePort{.target = std::to_string(edge.port)},
               edge);
@@ -403,8 +439,10 @@ private:
     MentionCache& mentions_;
     traffic::Policies policies_;
     std::set<std::pair<ObjectId, ObjectId>> asked_;
-    std::map<ObjectId, std::set<ObjectId>> wholeReaders_; // Keyed by ConfigMap or Secret.
-    std::map<std::string, bool> judgedIngresses_;         // Keyed by namespace.
+    std::map<ObjectId, std::set<ObjectId>> wholeReaders_;         // Keyed by ConfigMap or Secret.
+    std::map<std::string, bool> judgedIngresses_;                 // Keyed by namespace.
+    std::vector<std::pair<std::string, FoundCall>> outsideCalls_; // Each with its host.
+    OutsideNames outsideNames_;
 };
 
 } // namespace
@@ -419,6 +457,7 @@ void findCalls(Findings& findings, MentionCache& mentions) {
         for (const Mention& mention : mentions.of(entry, findings.entries()))
             finder.follow(entry, mention);
     }
+    finder.addOutsideCalls();
 }
 
 } // namespace maqueta::application::finding

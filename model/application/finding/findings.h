@@ -46,6 +46,7 @@ public:
 
     // An edge or a problem that is there already is not added again.
     void add(Edge edge) { graph_.edges.push_back(std::move(edge)); }
+    void add(FoundCall call) { graph_.foundCalls.push_back(std::move(call)); }
     // `remedy` is called when all edges are known.
     using RemedyMaker = std::function<std::optional<Remedy>(const Graph&)>;
     void add(Problem problem, RemedyMaker remedy = {});

@@ -7,6 +7,7 @@
 #include "visits/visitors.h"
 
 #include <algorithm>
+#include <span>
 
 namespace maqueta::application::finding {
 namespace {
@@ -71,7 +72,8 @@ void addAssignments(const ExpandedText& script, Variables& variables) {
     }
 }
 
-constexpr std::string_view hostVariableEnds[] = {"HOST", "HOSTNAME", "ADDR", "ADDRESS", "SERVER"};
+constexpr std::string_view hostVariableEnds[] = {"HOST", "HOSTNAME", "HOST_NAME",
+                                                 "ADDR", "ADDRESS",  "SERVER"};
 // These values are switches, blanks to fill in, or names of the machine itself.
 constexpr std::string_view valuesOfNoHost[] = {
     "all",      "any",           "auto",         "changeme", "default",
@@ -103,7 +105,8 @@ public:
     MentionReader(const Entry& workload, const Entries& entries)
         : workload_(workload), entries_(entries) {}
 
-    std::vector<Mention> read(const std::vector<ObjectId>& throughApi) {
+    std::vector<Mention> read(const std::vector<ObjectId>& throughApi,
+                              const std::vector<ObjectId>& likely) {
         readAnnotation();
         for (const Located& container : api::containersOf(workload_.manifest())) {
             Variables variables = variablesOf(container);
@@ -117,6 +120,10 @@ public:
             if (reference.use == api::Reference::Use::Files)
                 readFiles(reference.target, reference.keys);
         for (const ObjectId& map : throughApi) readFiles(map, {});
+
+        const std::size_t certain = mentions_.size();
+        for (const ObjectId& map : likely) readFiles(map, {});
+        for (Mention& mention : std::span(mentions_).subspan(certain)) mention.isGuess = true;
         return std::move(mentions_);
     }
 
@@ -219,6 +226,7 @@ private:
             for (const Address& address :
                  addressesIn(variable.value.text(), name, TextSort::Value)) {
                 Mention& mention = add(variable, address);
+                mention.variable = name;
                 if (holdsOnlyHost(name, variable.value.text(), address))
                     mention.address.sure = true;
                 const Variable* beside = portBeside(name, variables);
@@ -296,6 +304,15 @@ void findReadsThroughApi(const Json& workload, std::set<std::string>& names,
     }
 }
 
+// Spring Cloud Kubernetes reads the ConfigMap that is named after the application.
+std::set<std::string> namesOfApplication(const Node& workload) {
+    std::set<std::string> names{workload.id.name};
+    for (const char* label : {"app", "app.kubernetes.io/name"})
+        if (const Labels* labels = workload.podLabels(); labels && labels->contains(label))
+            names.insert(labels->at(label));
+    return names;
+}
+
 } // namespace
 
 const std::vector<Mention>& MentionCache::of(const Entry& workload, const Entries& entries) {
@@ -303,6 +320,7 @@ const std::vector<Mention>& MentionCache::of(const Entry& workload, const Entrie
     if (known.sources.empty() || known.sources.front() != workload.node.manifest) {
         known = {};
         findReadsThroughApi(workload.manifest(), known.names, known.labels);
+        known.likelyNames = namesOfApplication(workload.node);
     }
     std::vector<std::shared_ptr<const Json>> sources{workload.node.manifest};
     for (const api::Reference& reference : workload.references)
@@ -321,9 +339,18 @@ const std::vector<Mention>& MentionCache::of(const Entry& workload, const Entrie
             throughApi.push_back(map.node.id);
             sources.push_back(map.node.manifest);
         });
+
+    std::vector<ObjectId> likely;
+    for (const std::string& name : known.likelyNames)
+        if (const auto map = entries.find({"ConfigMap", workload.node.id.ns, name});
+            map != entries.end() && !base::isAmong(map->second.node.manifest, sources)) {
+            likely.push_back(map->first);
+            sources.push_back(map->second.node.manifest);
+        }
+
     if (known.sources != sources) {
         known.sources = std::move(sources);
-        known.mentions = MentionReader(workload, entries).read(throughApi);
+        known.mentions = MentionReader(workload, entries).read(throughApi, likely);
     }
     return known.mentions;
 }

@@ -16,7 +16,9 @@ struct Mention {
     ObjectId source = {}; // The ConfigMap or Secret that contains the address.
     std::string key = {}; // Within `source`.
     ExpandedText host = {};
-    ExpandedText port = {}; // Empty unless the port is written.
+    ExpandedText port = {};    // Empty unless the port is written.
+    std::string variable = {}; // Its name, if a variable has the address.
+    bool isGuess = false;      // Only its name suggests that the workload reads `source`.
 };
 
 // Reads a workload again only when the workload, or a ConfigMap or Secret that it uses, changes.
@@ -32,6 +34,7 @@ private:
         std::vector<Mention> mentions;
         // The workload reads ConfigMaps with these names or labels through the API.
         std::set<std::string> names = {}, labels = {};
+        std::set<std::string> likelyNames = {};
     };
     std::map<ObjectId, Known> known_;
 };

@@ -6,6 +6,7 @@
 #include "diagram/application/text_layout.h"
 #include "diagram/figure/application_figure.h"
 #include "diagram/figure/line_words.h"
+#include "diagram/figure/live_figure.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -211,6 +212,7 @@ private:
 
 Board boardOf(const cluster::Picture* picture, const LayoutOptions& options,
               std::shared_ptr<const application::Graph> graph, const Board* before) {
+    if (options.liveFigure && picture) return liveFigureAt(*picture, options);
     if (options.boards && picture && graph)
         return options.boards->boardOf(*picture, options, graph);
 

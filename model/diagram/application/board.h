@@ -11,6 +11,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -126,6 +127,7 @@ struct Connector {
     std::optional<Label> label = {}; // Measured from the first point of the road.
     bool dashed = false;             // The call is a guess, or the arrow leads to a hint.
     Tint tint = Tint::None;
+    bool fails = false; // No pod of its target serves.
 };
 
 struct Board {
@@ -153,6 +155,8 @@ struct Board {
     // The layout to save in the side file, so that the figure keeps its positions. May be null.
     std::shared_ptr<const application::SavedLayout> saved = {};
     bool losesArrangement = false; // LayoutOptions::arrangement does not fit the figure's page.
+    bool isLive = false;           // It is a figure that shows a moment; see figure/live_figure.h.
+    std::set<application::ObjectId> stateless = {}; // Workloads that the model cannot run.
 };
 
 // Lays the graph out. Without a picture the board shows no state, and without a graph it is empty.

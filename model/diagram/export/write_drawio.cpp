@@ -195,6 +195,9 @@ std::string labelOf(const Shape& shape) {
     return base::joined(linesOf(shape), hasOneLine(shape) ? ": " : "\n");
 }
 
+// Guesses may share a trunk, where long dashes would fill one another's gaps.
+constexpr const char* sparseDashes = "dashed=1;dashPattern=2 5;strokeColor=#8490A2;";
+
 std::string styleOf(const Line& line) {
     std::string style =
         "rounded=1;verticalAlign=bottom;fontSize=" + std::to_string(detailSize) + ";";
@@ -215,7 +218,7 @@ std::string styleOf(const Line& line) {
     case LineKind::NoteLeader: style += "endArrow=none;dashed=1;strokeColor=#8A6A00;"; break;
     }
     return line.broken   ? style + "dashed=1;strokeColor=#C0223B;"
-           : line.dashed ? style + "dashed=1;"
+           : line.dashed ? style + sparseDashes
                          : style;
 }
 

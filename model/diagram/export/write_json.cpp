@@ -95,6 +95,7 @@ std::string writeJson(const Board& board, const LocalPattern& local,
         if (edge.port != 0) edges.back()["port"] = edge.port;
         if (edge.guessed) edges.back()["guessed"] = true;
         if (!edge.label.empty()) edges.back()["label"] = edge.label;
+        if (!edge.file.empty()) edges.back().update({{"file", edge.file}, {"line", edge.line}});
         joined.insert({edge.from, edge.to});
     }
     for (const application::Node& node : graph.nodes) {

@@ -4,6 +4,8 @@
 #include "diagram/figure/corrected/window_arrangement.h"
 #include "diagram/figure/figure_drawer.h"
 
+#include <span>
+
 namespace maqueta::diagram {
 namespace {
 
@@ -39,7 +41,7 @@ ArrangedFigure arrangedAnew(FigureParts figure, const Survey& survey) {
     const LayoutOptions& options = survey.options();
     const bool knowsCalls = figure.knowsCalls;
     // Frames that somebody has asked for go before the bands.
-    figure.knowsCalls = knowsCalls || !figure.frames.empty();
+    figure.knowsCalls = knowsCalls || !figure.frames.empty() || figure.sharesVolumes;
     ArrangedParts arranged = arrangeWithMostDetail(figure, survey);
 
     // A slide rather loses its frames than its parts.
@@ -56,31 +58,37 @@ ArrangedFigure arrangedAnew(FigureParts figure, const Survey& survey) {
     return {std::move(figure), std::move(arranged)};
 }
 
-// Lines and gaps take several times the room of the boxes.
-bool mayFit(const FigureParts& figure, const Survey& survey) {
-    const LayoutOptions& options = survey.options();
-    double area = 0;
-    for (const FigurePart& part : figure.parts) {
-        const Point size = Face(part, Says::Names, survey).size();
-        area += size.x * size.y;
+// From the fullest figure to the emptiest. Stores are the last to lose their lines. A stage that
+// changes nothing is left out.
+std::vector<FigureParts> stagesOf(const FigureParts& whole, const Survey& survey) {
+    using enum SharedLines;
+    std::vector<FigureParts> stages;
+    for (const auto& [folds, lines] :
+         {std::pair{false, All}, {false, OfStores}, {true, OfStores}, {true, None}}) {
+        FigureParts figure = simplified(whole, survey, {folds, survey.options().fillsPage, lines});
+        if (figure.knowsCalls) frameLoneParts(figure, survey);
+
+        const bool isSame = !stages.empty() && stages.back().parts.size() == figure.parts.size() &&
+                            stages.back().calls.size() == figure.calls.size();
+        if (isSame && !folds) stages.pop_back(); // Crossings are then no reason to go on.
+        if (!isSame || !folds) stages.push_back(std::move(figure));
     }
-    return options.pageHeight == 0 || 3.5 * area <= options.pageWidth * options.pageHeight;
+    return stages;
 }
 
-// Parts are folded only where the page is too small for all.
+// Parts are folded, and lines are counted, only where the page is too small for all.
 ArrangedFigure arrangedOnPage(const FigureParts& whole, const Survey& survey) {
-    const auto partsIf = [&](bool folds) {
-        FigureParts figure = simplified(whole, survey, {folds, survey.options().fillsPage});
-        if (figure.knowsCalls) frameLoneParts(figure, survey);
-        return figure;
-    };
-    const FigureParts all = partsIf(false), folded = partsIf(true);
-    if (folded.parts.size() == all.parts.size()) return arrangedAnew(all, survey);
+    const std::vector<FigureParts> stages = stagesOf(whole, survey);
+    for (const FigureParts& stage : std::span(stages).first(stages.size() - 1)) {
+        if (!mayFit(stage, survey)) continue;
 
-    if (mayFit(all, survey))
-        if (ArrangedFigure tried = arrangedAnew(all, survey); tried.arranged.fits) return tried;
-    survey.effort() = layered::Effort(survey.options().stop);
-    return arrangedAnew(folded, survey);
+        ArrangedFigure tried = arrangedAnew(stage, survey);
+        const bool isTangled = stage.sharedLines == SharedLines::All &&
+                               4 * layered::crossingsOf(tried.arranged.routes) > stage.parts.size();
+        if (tried.arranged.fits && !isTangled) return tried;
+        survey.effort() = layered::Effort(survey.options().stop);
+    }
+    return arrangedAnew(stages.back(), survey);
 }
 
 // A slide has smaller text first, down to 10 pt.

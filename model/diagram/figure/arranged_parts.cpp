@@ -13,8 +13,9 @@ namespace {
 constexpr double mostEnlarged = 2;
 // More take long to lay out, and hardly fit a page with wider boxes or from left to right.
 constexpr std::size_t manyBlocks = 20;
-constexpr std::size_t mostInBoxes = 30; // More parts need low boxes.
-constexpr double besideWidenedBox = 19; // Least distance to other boxes and to passing lines.
+constexpr std::size_t mostInBoxes = 30;    // More parts need low boxes.
+constexpr std::size_t hopelessBlocks = 80; // They fit no page, so one layout has to do.
+constexpr double besideWidenedBox = 19;    // Least distance to other boxes and to passing lines.
 
 // Whether two callers have two targets in common.
 bool hasSharedTargets(const layered::Input& input) {
@@ -58,10 +59,13 @@ std::size_t bendsOf(const ArrangedParts& all) {
 }
 
 // Trying more would spend the effort on drawings that are thrown away.
-bool hasRoomOnlyForNames(const FigureParts& figure, const LayoutOptions& options) {
+bool hasRoomOnlyForNames(const FigureParts& figure, const Survey& survey) {
+    const LayoutOptions& options = survey.options();
     const bool crowdsSlide =
         options.fillsPage && figure.knowsCalls && figure.parts.size() > manyBlocks;
-    return crowdsSlide || options.detail == application::Detail::Overview;
+    const bool overflows = figure.knowsCalls && !mayFit(figure, survey);
+    return crowdsSlide || overflows || options.detail == application::Detail::Overview ||
+           survey.effort().isStopped();
 }
 
 // Boxes in one column get either the same width, or clearly different ones.
@@ -141,8 +145,10 @@ private:
         std::pair<bool, double> least;
         layered::Input tried = input;
         for (const bool rightwards : {false, true}) {
-            if (rightwards && !fills() && fits(found.bounds) && input.blocks.size() > manyBlocks)
-                break;
+            const bool isSettled =
+                input.blocks.size() > hopelessBlocks ||
+                (!fills() && fits(found.bounds) && input.blocks.size() > manyBlocks);
+            if (rightwards && (isSettled || survey_.effort().isStopped())) break;
             tried.rightwards = rightwards;
             ArrangedParts one = placed(tried);
             // On a slide the larger text wins. A page has one size of text, and should be short.
@@ -303,8 +309,9 @@ private:
             input.groups.push_back({key, labelWidth(title, figureBold) + 22, 28});
         sortByName(input, parts);
         alignLoneBlocks(input, noCallGroup);
-        input.stems = !fills() || hasSharedTargets(input);
-        input.tucks = fills();
+        const bool isHopeless = input.blocks.size() > hopelessBlocks;
+        input.stems = !isHopeless && (!fills() || hasSharedTargets(input));
+        input.tucks = fills() || isHopeless;
         input.alignsTops = !fills() && figure_.frames.contains(noCallGroup);
 
         ArrangedParts found = best(input);
@@ -393,6 +400,17 @@ ArrangedParts arrangeForDocument(FigureParts& figure, const Survey& survey) {
 
 } // namespace
 
+// Lines and gaps take several times the room of the boxes.
+bool mayFit(const FigureParts& figure, const Survey& survey) {
+    const LayoutOptions& options = survey.options();
+    double area = 0;
+    for (const FigurePart& part : figure.parts) {
+        const Point size = Face(part, Says::Names, survey).size();
+        area += size.x * size.y;
+    }
+    return options.pageHeight == 0 || 3.5 * area <= options.pageWidth * options.pageHeight;
+}
+
 std::vector<std::string> pathTexts(const FigureCall& call) {
     constexpr double longest = 210, longestOfOne = 130;
     std::vector<std::string> texts;
@@ -415,7 +433,7 @@ ArrangedParts arrangeParts(const FigureParts& figure, Says says, const Survey& s
 
 ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey) {
     const LayoutOptions& options = survey.options();
-    if (hasRoomOnlyForNames(figure, options)) return arrangeParts(figure, Says::Names, survey);
+    if (hasRoomOnlyForNames(figure, survey)) return arrangeParts(figure, Says::Names, survey);
     return options.fillsPage ? arrangeForSlide(figure, survey) : arrangeForDocument(figure, survey);
 }
 

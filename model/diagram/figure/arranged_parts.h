@@ -31,6 +31,9 @@ ArrangedParts arrangeParts(const FigureParts& figure, Says says, const Survey& s
 // result: its parts may become narrow, or be merged.
 ArrangedParts arrangeWithMostDetail(FigureParts& figure, const Survey& survey);
 
+// A quick test that may be wrong in favour of the figure.
+bool mayFit(const FigureParts& figure, const Survey& survey);
+
 // Returns the possible labels for a call's paths, the most complete first.
 std::vector<std::string> pathTexts(const FigureCall& call);
 

@@ -1,5 +1,5 @@
 // Finds what most workloads of a figure share: a part of their names, their kind, their number of
-// pods, a Service and the tag of their images.
+// pods, a Service, a port and the tag of their images.
 #include "base/strings.h"
 #include "diagram/figure/parts.h"
 #include "diagram/text/short_names.h"
@@ -20,10 +20,26 @@ auto usualAmong(const Workloads& workloads, const ValueOf& valueOf) {
     return usual;
 }
 
+bool hasPartCalled(const FigureParts& figure, const std::string& name) {
+    return std::ranges::any_of(figure.parts, [&](const FigurePart& part) {
+        return part.name == name && part.role != FigurePart::Role::Missing;
+    });
+}
+
 // A name stays whole where its short form would be another part's, too.
 std::string shortenNames(const Survey& survey, FigureParts& figure, const Workloads& workloads) {
+    const auto nameOf = [](FigurePart& part) -> std::string& {
+        return part.role == FigurePart::Role::Entry ? part.facts.back() : part.name;
+    };
+    // Nobody has chosen the name under which a chart is rendered.
+    constexpr std::string_view release = "release-name-";
+    for (FigurePart& part : figure.parts)
+        if (std::string& name = nameOf(part);
+            name.starts_with(release) && !hasPartCalled(figure, name.substr(release.size())))
+            name.erase(0, release.size());
+
     std::vector<std::string> names;
-    for (const FigurePart* part : workloads) names.push_back(part->node->id.name);
+    for (const FigurePart* part : workloads) names.push_back(part->name);
 
     const std::string prefix = sharedPrefixOf(names), ending = sharedEndingOf(names);
     const auto shortOf = [&](std::string_view name) {
@@ -34,16 +50,18 @@ std::string shortenNames(const Survey& survey, FigureParts& figure, const Worklo
             name.remove_suffix(ending.size());
         return std::string(name.ends_with('-') ? name.substr(0, name.size() - 1) : name);
     };
-    const auto nameOf = [](FigurePart& part) -> std::string& {
-        return part.role == FigurePart::Role::Entry ? part.facts.back() : part.name;
-    };
 
+    // A stale address must not cost a real part its short name.
     std::map<std::string, std::set<std::string>> longNames;
-    for (FigurePart& part : figure.parts) longNames[shortOf(nameOf(part))].insert(nameOf(part));
     for (FigurePart& part : figure.parts)
-        if (std::string& name = nameOf(part);
-            longNames[shortOf(name)].size() == 1 && !base::contains(name, '.'))
+        if (part.role != FigurePart::Role::Missing)
+            longNames[shortOf(nameOf(part))].insert(nameOf(part));
+    for (FigurePart& part : figure.parts) {
+        std::string& name = nameOf(part);
+        const std::size_t owners = part.role == FigurePart::Role::Missing ? 0 : 1;
+        if (longNames[shortOf(name)].size() == owners && !base::contains(name, '.'))
             name = shortOf(name);
+    }
 
     if (prefix.empty() && ending.empty()) return {};
     const char* pattern =
@@ -145,6 +163,31 @@ std::string describeUsualWorkload(const Survey& survey, const UsualWorkload& usu
     return base::joined(sentences, " · ");
 }
 
+// A port goes off the lines if most parts that are called have it, and no line lacks one.
+void sayUsualPortOnce(const Survey& survey, FigureParts& figure) {
+    constexpr std::ptrdiff_t leastParts = 5;
+    std::map<std::size_t, std::set<std::int32_t>> portsOf;
+    for (const FigureCall& call : figure.calls) {
+        const FigurePart& target = figure.parts[call.to];
+        if (isWayIn(target)) continue;
+        if (call.ports.empty() && target.pods > 0) return;
+        portsOf[call.to].insert(call.ports.begin(), call.ports.end());
+    }
+
+    std::map<std::set<std::int32_t>, std::ptrdiff_t> counts;
+    for (const auto& [part, ports] : portsOf) counts[ports] += ports.size() == 1 ? 1 : 0;
+    const auto usual =
+        std::ranges::max_element(counts, {}, [](const auto& each) { return each.second; });
+    if (usual == counts.end() || usual->second < leastParts ||
+        2 * usual->second <= std::ssize(portsOf))
+        return;
+
+    for (FigureCall& call : figure.calls) call.hasUsualPort = portsOf[call.to] == usual->first;
+    figure.usual += (figure.usual.empty() ? "" : " · ") +
+                    survey.say({MAQUETA_TEXT("Board", "The usual port is {port}."),
+                                {{"port", std::to_string(*usual->first.begin())}}});
+}
+
 } // namespace
 
 void sayCommonOnce(const Survey& survey, FigureParts& figure) {
@@ -166,6 +209,7 @@ void sayCommonOnce(const Survey& survey, FigureParts& figure) {
         addUnusualFacts(survey, usual, *part);
     }
     figure.usual = describeUsualWorkload(survey, usual);
+    if (figure.knowsCalls) sayUsualPortOnce(survey, figure);
 }
 
 } // namespace maqueta::diagram

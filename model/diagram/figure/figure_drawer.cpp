@@ -92,7 +92,8 @@ private:
         for (const FigureCall& call : figure_.calls) {
             const bool ofPods = figure_.parts[call.from].pods > 0;
             calls += ofPods;
-            guesses += ofPods && call.dashed && call.edge;
+            guesses += ofPods && call.dashed && call.edge &&
+                       survey_.graph().edges[*call.edge].file.empty();
         }
         return guesses > 1 && guesses == calls;
     }
@@ -204,7 +205,8 @@ private:
             if (arranged_.entryPorts &&
                 figure_.parts[figure_.calls[c].to].role != FigurePart::Role::Entry)
                 continue;
-            ports.insert(figure_.calls[c].ports.begin(), figure_.calls[c].ports.end());
+            if (!figure_.calls[c].hasUsualPort)
+                ports.insert(figure_.calls[c].ports.begin(), figure_.calls[c].ports.end());
         }
         // Arrowheads on one side of a box share a port. A line with two heads has it first.
         std::set<std::tuple<std::size_t, std::set<std::int32_t>, double>> written;
@@ -326,10 +328,12 @@ private:
         for (const Connector& line : board_.connectors) {
             if (!line.dashed || !line.edge) continue;
             const application::Edge& edge = survey_.graph().edges[*line.edge];
-            reasons.insert(
-                edge.origin != application::EdgeOrigin::Guess ? MAQUETA_TEXT("Board", "likely call")
-                : edge.found.empty() ? MAQUETA_TEXT("Board", "guessed by name")
-                                     : MAQUETA_TEXT("Board", "guessed from a NetworkPolicy"));
+            reasons.insert(!edge.file.empty() ? MAQUETA_TEXT("Board", "found in the folder's files")
+                           : edge.origin != application::EdgeOrigin::Guess
+                               ? MAQUETA_TEXT("Board", "likely call")
+                           : edge.found.empty()
+                               ? MAQUETA_TEXT("Board", "guessed by name")
+                               : MAQUETA_TEXT("Board", "guessed from a NetworkPolicy"));
         }
         return reasons.size() > 1 || survey_.options().fillsPage ? MAQUETA_TEXT("Board", "guessed")
                                                                  : reasons.begin()->data();

@@ -122,11 +122,15 @@ void eraseParts(FigureParts& figure, const std::vector<bool>& marked) {
 }
 
 FigureParts simplified(FigureParts whole, const Survey& survey, Simplification how) {
-    if (!how.folds) return withSharedPartsApart(std::move(whole), survey, how.omitsShared);
+    whole.isFolded = how.folds;
+    whole.sharedLines = how.sharedLines;
+    if (how.folds) whole = withShardsFolded(std::move(whole));
 
-    whole.isFolded = true;
-    return withOwnStoresFolded(
-        withSharedPartsApart(withShardsFolded(std::move(whole)), survey, how.omitsShared));
+    for (FigurePart& part : whole.parts)
+        if (holdsData(part) && how.sharedLines == SharedLines::OfStores) part.isHub = false;
+    if (how.sharedLines != SharedLines::All)
+        whole = withSharedPartsApart(std::move(whole), survey, how.omitsShared);
+    return how.folds ? withOwnStoresFolded(std::move(whole)) : whole;
 }
 
 FigureParts withoutFrames(FigureParts whole) {

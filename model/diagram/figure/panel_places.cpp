@@ -69,8 +69,8 @@ std::string machineLookOf(const cluster::Picture& now, const std::string& name) 
     const cluster::MachinePicture* machine = now.machine(name);
     if (!machine) return {};
     std::set<std::string> pods; // A pod that loses its record changes its place in the picture.
-    for (const std::uint32_t pod :
-         cluster::podTableOf(now)->on(std::size_t(machine - now.machines.data())))
+    const auto table = cluster::podTableOf(now);
+    for (const std::uint32_t pod : table->on(std::size_t(machine - now.machines.data())))
         pods.insert(now.pods[pod].name + (now.pods[pod].running ? '+' : '-'));
     return ' ' + shortWordsFor(cluster::stateOf(*machine)).text() + base::joined(pods, "");
 }

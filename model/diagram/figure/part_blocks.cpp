@@ -7,13 +7,12 @@ namespace {
 
 layered::Block blockOfPart(const FigurePart& part, Point size) {
     using Role = FigurePart::Role;
-    const bool holdsData = part.role == Role::Store || part.role == Role::Queue;
 
     layered::Block block{part.key, part.group, size.x, size.y};
     if (part.role == Role::Visitors) block.stands = layered::Stands::First;
-    if (holdsData) block.stands = layered::Stands::Last;
+    if (holdsData(part)) block.stands = layered::Stands::Last;
     block.grows = part.role != Role::Visitors;
-    block.round = holdsData || isWayIn(part);
+    block.round = holdsData(part) || isWayIn(part);
     return block;
 }
 
@@ -48,7 +47,7 @@ Point PartBlocks::sizeOf(std::size_t part) const {
 Point PartBlocks::portLabelSize(const FigureCall& call) const {
     const bool shown = hasEntryPorts() ? figure_.parts[call.to].role == FigurePart::Role::Entry
                                        : says_ != Says::Names;
-    if (!shown || call.ports.empty()) return {};
+    if (!shown || call.ports.empty() || call.hasUsualPort) return {};
     return {labelWidth(portsText(call.ports, 2), figureCode) + 6, 17};
 }
 

@@ -1,5 +1,6 @@
 #include "diagram/figure/parts.h"
 
+#include "api/view/manifests.h"
 #include "application/figure/side_file.h"
 #include "base/strings.h"
 #include "diagram/figure/corrected/corrected_parts.h"
@@ -16,6 +17,7 @@ using Role = FigurePart::Role;
 std::string beginningOf(std::string path) {
     if (const std::size_t group = path.find('('); group != std::string::npos)
         path.erase(group > 1 && path[group - 1] == '/' ? group - 1 : group);
+    if (path.ends_with("/?")) path.erase(std::max<std::size_t>(path.size() - 2, 1));
     return path;
 }
 
@@ -35,6 +37,7 @@ public:
                 call.paths.clear();
         for (std::size_t problem = 0; problem < graph_.problems.size(); ++problem)
             addProblem(problem);
+        addSharedClaims();
         addVisitors();
         for (FigurePart& part : out_.parts)
             part.hasNamesake = part.role == Role::Entry &&
@@ -93,7 +96,7 @@ private:
     bool getsBox(const Plan& plan) const {
         const application::Node& node = *plan.main;
         if (node.podLabels() || isAsked(node.id) || hasCertainProblem(plan)) return true;
-        if (isChosen(node.id)) return true;
+        if (isChosen(node.id) || node.labels.contains(application::missingChartLabel)) return true;
         if (node.as<application::Service>()) return !plan.problems.empty() && hasPodsIn(node.id.ns);
 
         const auto* other = node.as<application::Other>();
@@ -139,11 +142,15 @@ private:
                 !service->selector.empty() && survey_.from(node.id, EdgeType::Selects).empty();
             const char* kind = part.lacksPods ? MAQUETA_TEXT("Board", "Service without pods")
                                               : MAQUETA_TEXT("Board", "Service only");
+            if (node.labels.contains(application::missingChartLabel))
+                kind = MAQUETA_TEXT("Board", "chart not fetched");
             part.facts = {service->externalName.empty() ? survey_.say({kind})
                                                         : service->externalName};
         } else if (other && other->routes && plan.tier == application::Tier::Entry) {
             part.role = Role::Entry;
             part.facts = {std::exchange(part.name, node.id.kind)};
+            if (!other->lines.empty() && !other->lines.front().host.empty())
+                describeTraefik(*other, part);
         } else if (other && other->runsPods) {
             part.facts = {survey_.say({MAQUETA_TEXT("Board", "run by an operator")})};
         } else if (!node.as<application::Workload>()) {
@@ -151,6 +158,12 @@ private:
                               ? base::replaced(node.id.kind, "WebhookConfiguration", " webhook")
                               : survey_.say({MAQUETA_TEXT("Board", "external")})};
         }
+    }
+
+    static void describeTraefik(const application::Other& route, FigurePart& part) {
+        const bool hasTls = !api::Located{*part.node->manifest}.at("spec.tls").value.is_null();
+        part.facts = {route.lines.front().host};
+        part.ports = {hasTls ? 443 : 80};
     }
 
     // A webhook configuration runs nothing, so one box for the API server stands for them all.
@@ -240,10 +253,44 @@ private:
         std::set<ObjectId> counted(workload->madeClaims.begin(), workload->madeClaims.end());
         for (const std::size_t edge : survey_.from(id, EdgeType::Uses))
             if (const auto* claim = graph_.find(graph_.edges[edge].to)->as<application::Claim>();
-                claim && counted.insert(graph_.edges[edge].to).second)
+                claim && counted.insert(graph_.edges[edge].to).second &&
+                usersOf(graph_.edges[edge].to).size() < 2)
                 shared += claim->bytes;
         part.hasBytesPerPod = shared == 0;
         part.bytes = shared == 0 ? perPod : shared + perPod * part.pods;
+    }
+
+    // Returns the edges by which workloads use the claim.
+    std::map<ObjectId, std::size_t> usersOf(const ObjectId& claim) const {
+        std::map<ObjectId, std::size_t> users;
+        for (const std::size_t edge : survey_.to(claim, EdgeType::Uses))
+            if (graph_.find(graph_.edges[edge].from)->podLabels())
+                users.emplace(graph_.edges[edge].from, edge);
+        return users;
+    }
+
+    // A claim that several workloads mount is one box, with a line from each.
+    void addSharedClaims() {
+        for (const application::Node& node : graph_.nodes) {
+            const auto* claim = node.as<application::Claim>();
+            if (!claim || usersOf(node.id).size() < 2) continue;
+
+            const auto users = usersOf(node.id);
+            const std::string group = out_.parts[home_.at(users.begin()->first.text())].group;
+            add({.key = node.id.text(),
+                 .role = Role::Store,
+                 .node = &node,
+                 .group = group,
+                 .name = node.id.name,
+                 .facts = {survey_.say({MAQUETA_TEXT("Board", "shared volume")})},
+                 .bytes = claim->bytes});
+            out_.sharesVolumes = true;
+            for (const auto& [user, edge] : users) {
+                FigureCall& line = callBetween(out_, home_.at(user.text()), out_.parts.size() - 1);
+                line.dashed = false;
+                line.edge = edge;
+            }
+        }
     }
 
     void addDoor(const application::Node& node, const std::string& group) {
@@ -315,6 +362,14 @@ private:
     }
 
     void addPaths(const ObjectId& from, const ObjectId& service, FigureCall& call) const {
+        if (const auto* other = graph_.find(from)->as<application::Other>())
+            for (const application::RouterLine& line : other->lines) {
+                if (application::serviceOf(line) != service) continue;
+                if (line.port != 0) call.ports.insert(line.port);
+                if (!line.path.empty() && !base::isAmong(line.path, call.paths))
+                    call.paths.push_back(line.path);
+            }
+
         const auto* router = graph_.find(from)->as<application::Router>();
         if (!router) return;
         for (const application::RouterLine& line : router->lines) {

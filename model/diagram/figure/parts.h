@@ -52,10 +52,14 @@ struct FigureCall {
     bool dashed = true;                   // Every call that this arrow stands for is a guess.
     std::optional<std::size_t> edge = {}; // Index into Graph::edges.
     std::optional<std::size_t> problem = {};
-    bool pathsInBox = false; // The paths are written in the target's box.
-    bool isGiven = false;    // The user has drawn or confirmed the call.
-    std::string label = {};  // The user's name for the call.
+    bool pathsInBox = false;   // The paths are written in the target's box.
+    bool isGiven = false;      // The user has drawn or confirmed the call.
+    std::string label = {};    // The user's name for the call.
+    bool hasUsualPort = false; // FigureParts::usual says it, so the line does not.
 };
+
+// Which of the parts that many call keep their lines. The others only count their callers.
+enum class SharedLines : std::uint8_t { All, OfStores, None };
 
 struct FigureParts {
     std::vector<FigurePart> parts;
@@ -69,10 +73,16 @@ struct FigureParts {
     bool guessesOwnStores = false;   // The call to a database that became an icon is a guess.
     bool isFolded = false;           // Set by simplified().
     bool lacksFrames = false;        // Set by withoutFrames().
+    bool sharesVolumes = false;      // A claim has a box, and lines lead to it.
+    SharedLines sharedLines = SharedLines::None; // Set by simplified().
 };
 
 inline bool isWayIn(const FigurePart& part) {
     return part.role == FigurePart::Role::Visitors || part.role == FigurePart::Role::Entry;
+}
+
+inline bool holdsData(const FigurePart& part) {
+    return part.role == FigurePart::Role::Store || part.role == FigurePart::Role::Queue;
 }
 
 // Whether the figure also has the opposite call.
@@ -92,7 +102,8 @@ struct Simplification {
     // A database with one caller becomes an icon in the caller's box. Three or more workloads that
     // differ only in their number become one box, such as "store-0…2".
     bool folds = false;
-    bool omitsShared = false; // Monitors and hubs are only named.
+    bool omitsShared = false; // Monitors and hubs are only named, except stores.
+    SharedLines sharedLines = SharedLines::None;
 };
 FigureParts simplified(FigureParts whole, const Survey& survey, Simplification how);
 FigureParts withoutFrames(FigureParts whole);

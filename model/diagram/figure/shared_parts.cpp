@@ -165,7 +165,7 @@ private:
         std::set<std::string> names;
         for (std::size_t p = 0; p < parts_.size(); ++p) {
             const FigurePart& part = parts_[p];
-            const bool named = part.atFoot && omitsThem_;
+            const bool named = part.atFoot && omitsThem_ && (monitors_[p] || !holdsData(part));
             if (named) names.insert(part.name);
             gone.push_back(named ||
                            (part.role == FigurePart::Role::Missing && part.lacksLines &&

@@ -83,6 +83,25 @@ Connector& Sketch::arrow(std::size_t from, std::size_t to, const std::vector<Poi
     return board_.connectors.emplace_back(std::move(made));
 }
 
+void Sketch::add(const Board& figure, Point shift) {
+    const std::size_t first = board_.elements.size();
+    for (Element element : figure.elements) {
+        element.box = element.box.movedBy(shift);
+        element.unit = element.problem = std::nullopt;
+        board_.elements.push_back(std::move(element));
+    }
+
+    for (Connector line : figure.connectors) {
+        line.from += first;
+        line.to += first;
+        for (auto* points : {&line.road.points, &line.gaps})
+            for (Point& point : *points) point = point + shift;
+        board_.connectors.push_back(std::move(line));
+    }
+    board_.graph = figure.graph; // The lines name its edges.
+    board_.whole = board_.bounds = united(board_.bounds, figure.bounds.movedBy(shift));
+}
+
 void Sketch::explain(std::string key, const char* pattern, base::SentenceFields fields) {
     if (!base::findBy(board_.signs, &Board::Sign::key, key))
         board_.signs.push_back({std::move(key), say({pattern, std::move(fields)})});

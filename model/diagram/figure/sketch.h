@@ -48,6 +48,8 @@ public:
     // Adds an arrow through `points`, leaving out those at which it does not turn.
     Connector& arrow(std::size_t from, std::size_t to, const std::vector<Point>& points,
                      Tint tint = Tint::None);
+    // Adds all that another figure draws.
+    void add(const Board& figure, Point shift);
     // Adds an entry to the legend, unless it has one with this key.
     void explain(std::string key, const char* pattern, base::SentenceFields fields = {});
 

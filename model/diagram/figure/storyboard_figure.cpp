@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/application/text_layout.h"
 #include "diagram/figure/grid_panel.h"
+#include "diagram/figure/live_figure.h"
 #include "diagram/figure/machine_cards.h"
 #include "diagram/figure/panel_places.h"
 #include "diagram/figure/request_panel.h"
@@ -31,6 +32,7 @@ public:
 
     // Returns its lower edge.
     double draw(const PanelPlaces& places, const PanelGrid& grid, double top) {
+        if (options_.liveFigure) return addCaption(addWorkers(places, addLiveFigure(top)) + 8);
         if (!grid.rows.empty())
             return addCaption(addGridPanel(sketch_, grid, panel_, top, options_.pageWidth) + 8);
         if (board_.story->goal == story::Goal::Follow)
@@ -59,6 +61,31 @@ private:
     using Form = Element::Form;
     using Mark = Element::Mark;
     using Kind = cluster::ProcessKind;
+
+    // Returns its lower edge.
+    double addLiveFigure(double top) {
+        LayoutOptions options = options_;
+        options.storyBegin = board_.story->action->at;
+        const Board figure = liveFigureAt(now_, options);
+
+        const Box& bounds = figure.bounds;
+        sketch_.add(figure, Point{(options_.pageWidth - bounds.w) / 2, top} - bounds.corner());
+        return top + bounds.h + 6;
+    }
+
+    // Returns their lower edge.
+    double addWorkers(const PanelPlaces& places, double top) {
+        const FigureGrid grid =
+            FigureGrid::across({0, top, options_.pageWidth, panelRow}, 4, {panelGap, 6});
+        std::size_t count = 0;
+        for (const auto& [name, box] : places.rows)
+            if (!now_.processOn(now_.machine(name), Kind::Etcd)) addRow(name, grid[count++]);
+        if (places.machinesWithoutRow > 0)
+            sketch_.remark(grid[count++].centre(),
+                           otherWorkersText(sketch_, places.machinesWithoutRow), figureSoft,
+                           Label::Align::Middle);
+        return count == 0 ? top : grid[count - 1].bottom();
+    }
 
     // The pod that its step is about. It may have none.
     story::Named told() const { return panel_.step ? panel_.step->pod : story::Named(); }
@@ -423,15 +450,17 @@ private:
 
 } // namespace
 
-Board storyboardFigure(const story::Storyboard& storyboard, const LayoutOptions& options) {
+Board storyboardFigure(const story::Storyboard& storyboard, const LayoutOptions& options,
+                       std::size_t first, std::size_t count) {
     Board board;
     Sketch sketch(board, options);
     const PanelPlaces places = placesOf(storyboard, options.pageWidth);
     const PanelGrid grid = panelGridOf(storyboard, options.order);
     double y = 0;
-    for (std::size_t i = 0; i < storyboard.panels.size(); ++i)
+    for (std::size_t i = first; i < storyboard.panels.size() && i - first < count; ++i)
         y = PanelDrawer(sketch, storyboard, i, options).draw(places, grid, y);
-    if (storyboard.story->goal == story::Goal::Follow || !grid.rows.empty()) return board;
+    if (storyboard.story->goal == story::Goal::Follow || !grid.rows.empty() || options.liveFigure)
+        return board;
     board.common =
         sketch.say({MAQUETA_TEXT("Board", "Each panel marks what has changed. The rest is pale.")});
     return board;

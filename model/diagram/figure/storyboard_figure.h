@@ -9,7 +9,9 @@
 namespace maqueta::diagram {
 
 // It is as wide as LayoutOptions::pageWidth. Where the workers have no room, those that change are
-// drawn, and the rest are counted.
-Board storyboardFigure(const story::Storyboard& storyboard, const LayoutOptions& options);
+// drawn, and the rest are counted. LayoutOptions::liveFigure takes the place of the control plane.
+// It has `count` panels at most, from `first` on.
+Board storyboardFigure(const story::Storyboard& storyboard, const LayoutOptions& options,
+                       std::size_t first = 0, std::size_t count = SIZE_MAX);
 
 } // namespace maqueta::diagram

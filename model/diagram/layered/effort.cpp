@@ -19,7 +19,7 @@ bool Effort::isShareSpent() const {
 }
 
 bool Effort::isSpent() const {
-    return left_ <= 0 || (stop_ && *stop_);
+    return left_ <= 0 || isStopped();
 }
 
 } // namespace maqueta::diagram::layered

@@ -18,6 +18,7 @@ public:
     void spend(std::size_t steps) { left_ -= std::int64_t(steps); }
     bool isShareSpent() const;
     bool isSpent() const;
+    bool isStopped() const { return stop_ && *stop_; }
 
 private:
     const std::atomic<bool>* stop_;

@@ -357,17 +357,18 @@ Drawing drawInLayers(const Digraph& graph, const Spacing& spacing, Effort& effor
         Indices next = natural;
         const bool stacks = tries > 1 && graph.groups.size() > 1;
         if (stacks) stackGroups(graph, next);
-        for (int round = 0; round < 3 && wrapLayers(graph, spacing, widest, next);) ++round;
-        if (stacks || graph.groups.size() < 2) widest *= narrower;
 
         // In a hurry it keeps to the first, the middle and the last try.
         const bool isSkipped = effort.isSpent() && tries % (mostTries / 2) != 1;
+        for (int round = 0; round < 3 && !isSkipped && !effort.isStopped(); ++round)
+            if (!wrapLayers(graph, spacing, widest, next)) break;
+        if (stacks || graph.groups.size() < 2) widest *= narrower;
         if (isSkipped || next == ranks) continue;
 
         ranks = std::move(next);
         drawer = bestDrawer(graph, spacing, ranks, effort);
         if (drawer->excess() < nearly) drawer->polish();
-        if (drawer->excess() == 0 || spacing.forWindow) break;
+        if (drawer->excess() == 0 || spacing.forWindow || effort.isStopped()) break;
     }
 
     drawer->polish();

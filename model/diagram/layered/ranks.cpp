@@ -62,11 +62,32 @@ std::size_t followCallers(const Indices& order, const std::vector<Indices>& next
     return last;
 }
 
-std::size_t lengthOfArcs(const std::vector<Indices>& next, const Indices& ranks) {
-    std::size_t length = 0;
-    for (std::size_t v = 0; v < next.size(); ++v)
-        for (const std::size_t child : next[v]) length += ranks[child] - ranks[v];
-    return length;
+// Moves a vertex that nobody calls to a later layer, and its targets with it, if that shortens the
+// lines and adds no layer. `gains` has for each vertex its arcs in, less its arcs out.
+bool moveOn(std::size_t vertex, const std::vector<Indices>& next, const Indices& placeOf,
+            const std::vector<std::ptrdiff_t>& gains, std::size_t last, Indices& ranks) {
+    const std::size_t nearest =
+        ranks[std::ranges::min(next[vertex], {}, [&](std::size_t to) { return ranks[to]; })];
+    // Each is a vertex with its new rank, in the order of the calls.
+    std::map<std::size_t, std::pair<std::size_t, std::size_t>> moved{
+        {placeOf[vertex], {vertex, std::max(ranks[vertex] + 1, nearest - 1)}}};
+
+    std::ptrdiff_t longer = 0;
+    for (const auto& [place, entry] : moved) {
+        const auto [v, rank] = entry;
+        if (rank > last) return false;
+
+        longer += gains[v] * std::ptrdiff_t(rank - ranks[v]);
+        for (const std::size_t child : next[v]) {
+            if (ranks[child] > rank) continue;
+            std::size_t& its = moved.try_emplace(placeOf[child], child, 0).first->second.second;
+            its = std::max(its, rank + 1);
+        }
+    }
+    if (longer >= 0) return false;
+
+    for (const auto& [place, entry] : moved) ranks[entry.first] = entry.second;
+    return true;
 }
 
 // Numbers the layers from 0, in the order of their keys.
@@ -140,11 +161,14 @@ Indices ranksOf(const Digraph& graph, const Spacing& spacing) {
     const Indices placeOf = cluster::indicesBy(count, [&](std::size_t i) { return order[i]; });
     std::vector<Indices> next(count);
     std::vector<bool> called(count);
+    std::vector<std::ptrdiff_t> gains(count);
     for (const Arc& arc : graph.arcs) {
         const auto [first, second] = std::minmax(placeOf[arc.from], placeOf[arc.to]);
         if (first == second) continue;
         next[order[first]].push_back(order[second]);
         called[order[second]] = true;
+        ++gains[order[second]];
+        --gains[order[first]];
     }
 
     // The first layer is the visitors' alone.
@@ -157,19 +181,9 @@ Indices ranksOf(const Digraph& graph, const Spacing& spacing) {
         if (called[v] && next[v].empty() && graph.vertices[v].stands == Stands::Last)
             ranks[v] = last;
 
-    // What nobody calls moves on, and its targets with it, while that shortens the lines.
     for (const std::size_t v : order)
-        while (!called[v] && !next[v].empty() && ranks[v] > 0) {
-            Indices later = ranks;
-            later[v] = std::max(
-                ranks[v] + 1,
-                ranks[std::ranges::min(next[v], {}, [&](std::size_t to) { return ranks[to]; })] -
-                    1);
-            if (followCallers(order, next, later) > last ||
-                lengthOfArcs(next, later) >= lengthOfArcs(next, ranks))
-                break;
-            ranks = std::move(later);
-        }
+        for (bool moves = !called[v] && !next[v].empty() && ranks[v] > 0; moves;)
+            moves = moveOn(v, next, placeOf, gains, last, ranks);
 
     addLoneVertices(graph, spacing, ranks);
     renumber(ranks, [&](std::size_t v) { return ranks[v]; });

@@ -8,7 +8,7 @@
 namespace maqueta::diagram::layered {
 namespace {
 
-constexpr double frameBesideLine = 7;
+constexpr double frameBesideLine = 7, farAway = 1e9;
 
 std::vector<Box> wallsOf(const Input& input, const Placement& placement) {
     std::vector<Box> walls = placement.boxes;
@@ -60,8 +60,10 @@ std::vector<Route> withGaps(const std::vector<Road>& roads) {
         for (std::size_t i = 1; i < road.points.size(); ++i) {
             const double x = road.points[i].x;
             const auto [top, bottom] = std::minmax(road.points[i - 1].y, road.points[i].y);
-            for (const auto& [y, left, right] : levels)
-                if (y > top && y < bottom && left < x && x < right && !corners.contains({x, y}) &&
+            for (auto level = levels.lower_bound({top, -farAway, -farAway});
+                 level != levels.end() && level->front() < bottom; ++level)
+                if (const auto [y, left, right] = *level;
+                    y > top && left < x && x < right && !corners.contains({x, y}) &&
                     (gaps.empty() || gaps.back() != Point{x, y}))
                     gaps.push_back({x, y});
         }
@@ -90,12 +92,21 @@ void partAtJunctions(const Input& input, std::vector<Route>& routes) {
         for (std::size_t i = 1; i + 1 < each.road.points.size(); ++i)
             turns.emplace(each.road.points[i].x, each.road.points[i].y,
                           each.road.points[i - 1].x == each.road.points[i].x);
+
+    std::map<double, std::set<std::size_t>> atX, atY; // The routes that have a corner there.
+    for (std::size_t l = 0; l < routes.size(); ++l)
+        for (const Point point : routes[l].road.points) {
+            atX[point.x].insert(l);
+            atY[point.y].insert(l);
+        }
+
     for (const auto& [x, y, upright] : turns) {
         std::vector<std::size_t> left, joined;
-        for (std::size_t l = 0; l < routes.size(); ++l) {
+        for (const std::size_t l : upright ? atX[x] : atY[y])
             if (runsThrough(routes[l].road, {x, y}, upright)) left.push_back(l);
+        for (const std::size_t l : upright ? atY[y] : atX[x])
             if (runsThrough(routes[l].road, {x, y}, !upright)) joined.push_back(l);
-        }
+
         bool misleads = false;
         for (const std::size_t one : left)
             for (const std::size_t other : joined)
@@ -150,10 +161,9 @@ std::vector<Road> roadsThroughMaze(const Input& input, const Placement& placemen
         ports.insert(ports.end(), {ends.back().exit, ends.back().entry});
     }
 
-    constexpr double endless = 1e9;
-    const Box anywhere{-endless, -endless, 2 * endless, 2 * endless};
+    const Box anywhere{-farAway, -farAway, 2 * farAway, 2 * farAway};
     const Box page =
-        input.pageWidth > 0 ? Box{0, -endless, input.pageWidth, 2 * endless} : anywhere;
+        input.pageWidth > 0 ? Box{0, -farAway, input.pageWidth, 2 * farAway} : anywhere;
     const std::vector<Box> walls = wallsOf(input, placement);
     Maze maze(walls, ports, page.x, page.right());
 

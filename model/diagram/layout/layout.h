@@ -44,6 +44,7 @@ struct SideFile;
 namespace maqueta::diagram {
 
 class BoardCache;
+struct Board;
 
 struct WhatIfMarks;
 
@@ -59,6 +60,8 @@ struct LayoutChoices {
     // The boxes of the window's units by key, if some were moved. A figure begins with them.
     std::map<std::string, Box> arrangement;
     std::shared_ptr<const application::SideFile> sideFile; // Only a figure may have one.
+    // If set, the Application view and a storyboard show it; see figure/live_figure.h.
+    std::shared_ptr<const Board> liveFigure;
 };
 
 // The window or the page that a diagram is made for.
@@ -99,6 +102,7 @@ struct ViewState {
     double larger = 1;    // Factor for the text of an application that is zoomed out.
     std::string selected; // The id whose calls are drawn when there are too many to draw all.
     RunOrder order;
+    std::optional<sim::Time> storyBegin; // A live figure marks the pods that have come since.
 };
 
 struct LayoutOptions : LayoutChoices, PageOptions, ViewState {};

@@ -1,7 +1,9 @@
 #include "lessons/exercise/referee.h"
 
+#include "api/walk.h"
 #include "lessons/exercise/tools.h"
 #include "picture/picture.h"
+#include "store/difference.h"
 
 #include <algorithm>
 
@@ -12,6 +14,8 @@ constexpr sim::Duration lookEvery = sim::milliseconds(100);
 // A goal that only has to hold at the end is asked seldom in a quiet cluster.
 constexpr sim::Duration quietAfter = sim::seconds(1);
 constexpr std::int64_t quietLooks = 50;
+// There, one that must last is asked once a second.
+constexpr std::int64_t silentLooks = 10;
 // Failures that lie no further apart are one breach.
 constexpr sim::Duration breachGap = sim::seconds(3);
 
@@ -23,6 +27,17 @@ public:
 private:
     sim::Time& at_;
 };
+
+// Leases are renewed all the time. A condition on one is asked with Due::all.
+bool differBesidesLeases(const store::Table& before, const store::Table& now) {
+    bool differ = false;
+    const auto note = [&](const store::Value*, const store::Value*) { differ = true; };
+    const api::Text leases = api::prefixOf(api::Kind::Lease);
+    store::forEachDifference(before, now, api::registryPrefix, leases, note);
+    store::forEachDifference(before, now, api::prefixEnd(leases),
+                             api::prefixEnd(api::registryPrefix), note);
+    return differ;
+}
 
 } // namespace
 
@@ -56,12 +71,13 @@ void Referee::runTo(sim::Time to, const std::atomic<bool>* stop) {
     while (nextLook() <= to) {
         if (!reach(nextLook())) return;
         ++looks_;
-        const std::int64_t revision = world_.storeRoot().revision;
+        const store::Table before = std::exchange(table_, world_.storeRoot().table);
         const sim::Duration calm = world_.now() - stirred_;
         look(track_,
-             {.changed = std::exchange(revision_, revision) != revision || calm <= lookEvery,
+             {.changed = calm <= lookEvery || differBesidesLeases(before, table_),
               .all = calm <= lookEvery || (calm >= quietAfter && calm < quietAfter + lookEvery) ||
-                     looks_ % quietLooks == 0});
+                     looks_ % quietLooks == 0,
+              .silent = calm < quietAfter || looks_ % silentLooks == 0});
     }
     if (to > world_.now()) reach(to);
 }
@@ -106,7 +122,7 @@ void Referee::lookAtGoal(Track& track, std::size_t index, Due due) const {
             return other.needs == index + 1;
         });
     if (due.all || standing.state == Waiting ||
-        (pastCounts && (due.changed || expected.what->changesSilently())))
+        (pastCounts && (due.changed || (due.silent && expected.what->changesSilently()))))
         track.truths[index] = expected.what->holds(observation());
     if (!track.truths[index]) return become(Open);
     if (standing.state != Met) become(Counting);
@@ -118,7 +134,7 @@ void Referee::lookAtRule(Track& track, std::size_t index, Due due) const {
     RuleTrack& seen = track.rules[index];
     const RuleTrack before = seen;
     std::optional<std::int64_t> failures;
-    if (due.changed || rule.changesSilently()) {
+    if (due.changed || due.all || rule.changesSilently()) {
         failures = rule.failures(observation());
         seen = {failures.value_or(before.failures), !rule.holds(observation())};
     }

@@ -44,6 +44,7 @@ private:
     struct Due {
         bool changed = true; // The store has changed, or there was a beat.
         bool all = true;     // Also evaluate goals that only have to hold at the end.
+        bool silent = true;  // Also evaluate goals that change without a beat.
     };
     void look(Track& track, Due due) const;
     void lookAtGoal(Track& track, std::size_t index, Due due) const;
@@ -54,8 +55,8 @@ private:
     cluster::World world_;
     Track track_;
     std::int64_t looks_ = 0;
-    std::int64_t revision_ = 0; // Store revision at the last look.
-    sim::Time stirred_;         // Time of the last beat or action.
+    store::Table table_; // At the last look.
+    sim::Time stirred_;  // Time of the last beat or action.
     std::uint64_t lastAct_ = 0;
     PodReferences pods_;
 };

@@ -88,7 +88,12 @@ private:
             value = "true";
         else if (!base::contains(word, '=') && type && next_ < words_.size())
             value = words_[next_++];
-        line_.flags["--" + name] = value;
+
+        // A list that is given twice has the entries of both.
+        std::string& known = line_.flags["--" + name];
+        const bool isList = name.ends_with("admission-plugins") ||
+                            base::isListed(name, "authorization-mode etcd-servers");
+        known = isList && !known.empty() ? known + ',' + value : value;
 
         const std::string error = parseErrorOf(value, type.value_or(FlagType::Text));
         if (error.empty()) return;

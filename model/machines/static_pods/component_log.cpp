@@ -82,7 +82,10 @@ void ComponentLog::onBeat(const Beat& beat) {
                    : klog('E', "controllermanager.go:347", "\"leaderelection lost\"");
     case BeatKind::ServerReady: return klog('I', "cache.go:39", "Caches are synced");
     case BeatKind::ServerNotReady:
-        return klog('W', "healthz.go:280", "readyz check failed: [-]etcd failed: " + reason());
+        return klog('W', "healthz.go:280",
+                    "readyz check failed: [-]" +
+                        std::string(reason().starts_with("etcd") ? "" : "etcd failed: ") +
+                        reason());
     case BeatKind::ProcessCrashed:
         if (reason().empty())
             return staticPods().print(

@@ -126,7 +126,10 @@ std::string Variables::expand(std::string_view text) {
 }
 
 void Variables::addTo(shell::Environment& environment) const {
-    for (const std::string& name : order_) environment.set(name, values_.at(name).text);
+    shell::Environment::Variables all;
+    all.reserve(order_.size());
+    for (const std::string& name : order_) all.emplace_back(name, values_.at(name).text);
+    environment.setDistinct(std::move(all));
 }
 
 std::vector<Text> Variables::secretNames() const {

@@ -1,5 +1,7 @@
 #include "shell/process/environment.h"
 
+#include <algorithm>
+
 namespace maqueta::shell {
 
 const std::string* Environment::find(std::string_view name) const {
@@ -21,6 +23,19 @@ void Environment::set(std::string_view name, std::string value) {
             return;
         }
     all.emplace_back(name, std::move(value));
+}
+
+void Environment::setDistinct(Variables more) {
+    Variables& all = variables_.write();
+    const std::ptrdiff_t known = std::ssize(all);
+    for (auto& variable : more) {
+        const auto old = std::ranges::find(all.begin(), all.begin() + known, variable.first,
+                                           &Variables::value_type::first);
+        if (old == all.begin() + known)
+            all.push_back(std::move(variable));
+        else
+            *old = std::move(variable);
+    }
 }
 
 void Environment::erase(std::string_view name) {

@@ -22,6 +22,8 @@ public:
     void add(const Environment& more) {
         for (const auto& [name, value] : more.all()) set(name, value);
     }
+    // Like set() for each, but quick. No two of them may have the same name.
+    void setDistinct(Variables more);
     void erase(std::string_view name);
     const Variables& all() const { return *variables_; } // in order of insertion
 

@@ -73,7 +73,7 @@ bool hitsElement(const Item& item, QPointF at) {
 }
 
 bool isElementInFocus(const Item& item) {
-    if (elementOf(item).problem || elementOf(item).broken ||
+    if (item.scene().board()->isLive || elementOf(item).problem || elementOf(item).broken ||
         elementOf(item).form == ElementForm::Frame || item.isLookedAt())
         return true;
     if (elementOf(item).form != ElementForm::Pod) return false;
@@ -125,9 +125,10 @@ void drawElement(Drawing& d, const Item& item) {
 }
 
 // Lines lie above frames and cards, and below the small parts of those cards.
-double levelOfElement(const diagram::Element& element) {
+double levelOfElement(const diagram::Board& board, const diagram::Element& element) {
     using enum diagram::Element::Form;
-    const bool isSmall = element.form == Pod || element.form == Line || element.problem;
+    const bool isBadge = board.isLive && element.form == Card && !element.unit;
+    const bool isSmall = element.form == Pod || element.form == Line || element.problem || isBadge;
     const double base = element.form == Frame || element.folded ? level::ground
                         : isSmall                               ? level::pod
                                                                 : level::card;
@@ -141,7 +142,7 @@ Item elementItem(const diagram::Board& board, std::size_t index) {
                              element.name),
             .part = partOf(board, element),
             .box = toQt(element.box),
-            .level = levelOfElement(element),
+            .level = levelOfElement(board, element),
             .index = index,
             .draw = drawElement,
             .spoken = spokenElement,
@@ -173,7 +174,7 @@ bool hitsConnector(const Item& item, QPointF at) {
 
 bool isConnectorInFocus(const Item& item) {
     const QVector<Part>& focus = item.scene().frame().focus;
-    return connectorOf(item).problem || item.isLookedAt() ||
+    return item.scene().board()->isLive || connectorOf(item).problem || item.isLookedAt() ||
            focus.contains(objectPart(item.part.object));
 }
 
@@ -219,7 +220,8 @@ Item connectorItem(const diagram::Board& board, std::size_t index) {
     return {.key = "line " + keyOf(part),
             .part = part,
             .box = toQt(around),
-            .level = level::chip + (line.problem || line.dashed ? 0 : 0.5),
+            .level = level::chip + (line.problem || line.dashed ? 0 : 0.5) -
+                     (line.tint == diagram::Tint::Faint ? 0.6 : 0),
             .index = index,
             .draw = drawConnector,
             .spoken = spokenConnector,
@@ -297,7 +299,7 @@ void addView(SceneItems& items, const diagram::ApplicationLayout& application) {
     addVisits(items);
 
     const cluster::RecordPicture* told = items.scene.picture().toldRecord();
-    if (told && !isNamedOn(board, told->id))
+    if (told && !board.isLive && !isNamedOn(board, told->id))
         items.add({.key = "told record",
                    .box = items.scene.sceneRect(),
                    .level = level::glyph,

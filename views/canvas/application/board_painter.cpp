@@ -174,8 +174,10 @@ void paintBody(Drawing& d, const diagram::Element& element, const QRectF& box, b
 
 bool isReference(const diagram::Board& board, const diagram::Connector& connector) {
     using enum application::EdgeType;
-    return connector.edge &&
-           base::isAmong(board.graph->edges[*connector.edge].type, std::array{Owns, Refers});
+    if (!connector.edge) return false;
+
+    const application::EdgeType type = board.graph->edges[*connector.edge].type;
+    return type == Owns || type == Refers || (type == Uses && board.isFigure);
 }
 
 QColor frameGround(const Drawing& d) {
@@ -306,6 +308,7 @@ ConnectorPen connectorPen(Drawing& d, const diagram::Board& board,
         pen = {d(Tone::Ink), 1.9};
 
     pen.ink = inkOf(d, connector.tint, pen.ink);
+    if (connector.tint == diagram::Tint::Faint && board.isFigure) pen.ink = d(Tone::Border);
     if (marked) pen = {d(Tone::Ink), pen.width + 1.2};
     if (connector.problem) pen.ink = d(Tone::Failed);
     return pen;
@@ -400,7 +403,7 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
         d.stroke(pathWithGaps(road, gaps), ink, width,
                  dashed ? QVector<double>{5, 4} : QVector<double>());
 
-    if (connector.problem && !dangles)
+    if ((connector.problem || connector.fails) && !dangles)
         drawNoEntry(d, toQt(tip - way * 5), 8.5);
     else if (!dangles)
         d.arrowhead(toQt(tip), toQt(way), arrowheadSize, ink);

@@ -31,7 +31,7 @@ double BoardZoom::wantedWords() const {
 }
 
 void BoardZoom::follow() {
-    if (scene_.frame_.options().pageWidth > 0) return;
+    if (scene_.board()->onPaper) return;
     const double larger = upToBoardStep(wantedWords() / scene_.look_.scale);
     if (std::exchange(larger_, larger) != larger) scene_.relayout();
 }
@@ -40,7 +40,7 @@ void BoardZoom::follow() {
 // it. A small diagram in a window keeps them instead, and scrolls vertically.
 void BoardZoom::unfoldAroundProblems(double width) {
     constexpr std::size_t fewUnits = 8;
-    if (!scene_.look_.stock || scene_.board()->graph->problems.empty() ||
+    if (!scene_.look_.isOfWindow() || scene_.board()->graph->problems.empty() ||
         scene_.board()->units.size() > fewUnits)
         return;
     const double across = std::min(1.0, width / wantedWords() / scene_.board()->whole.w);
@@ -92,7 +92,21 @@ void BoardZoom::keepTextReadable() {
     }
 }
 
+// It stands in the middle of the room above the workers, and is never folded.
+QRectF BoardZoom::fitLiveFigure(QSizeF room) {
+    constexpr double margin = 14, largest = 1.9;
+    const double foot = diagram::WorkerLine::height * wantedWords() + (scene_.hasButtons_ ? 22 : 0);
+    const QSizeF free = (room - QSizeF(2 * margin, foot + margin)).expandedTo({60, 30});
+    const double scale = scene_.look_.scale =
+        std::min(scaleToFitBoard(scene_.layout_.bounds, free), largest * scene_.look_.slide);
+
+    const QPointF middle(room.width() / 2, margin + free.height() / 2);
+    return {toQt(scene_.layout_.bounds).center() - middle / scale, room / scale};
+}
+
 QRectF BoardZoom::fit(QSizeF room, double largest) {
+    if (scene_.board()->isLive) return fitLiveFigure(room);
+
     constexpr double margin = 14;
     constexpr double above = 8;
     constexpr double buttons = 22;
@@ -116,7 +130,7 @@ QRectF BoardZoom::fit(QSizeF room, double largest) {
         scale = std::min(scaleToFitBoard(scene_.layout_.bounds, free), most);
 
         const bool isExportedSlide =
-            scene_.look_.presenting && !scene_.look_.stock; // It cannot scroll.
+            scene_.look_.presenting && !scene_.look_.isOfWindow(); // It cannot scroll.
         if (!isExportedSlide) keepTextReadable();
     }
 

@@ -30,6 +30,7 @@ private:
     void layOutToFit(QSizeF free, double words);
     void unfoldAroundProblems(double width);
     void keepTextReadable();
+    QRectF fitLiveFigure(QSizeF room);
 
     CanvasScene& scene_;
     double larger_ = 1;

@@ -49,7 +49,7 @@ void addWorkerLine(SceneItems& items, const diagram::LayoutOptions& options) {
     constexpr double margin = 14, aboveFoot = 41;
     const CanvasScene& scene = items.scene;
     const QRectF seen = scene.seen();
-    if (scene.board()->onPaper || seen.isEmpty()) return;
+    if ((scene.board()->onPaper && !scene.board()->isLive) || seen.isEmpty()) return;
 
     const double unit = scene.unitOfWorkerLine(), scale = scene.look().scale;
     const double controls =

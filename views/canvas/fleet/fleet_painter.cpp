@@ -23,7 +23,8 @@ double fleetUnitFor(const diagram::Layout& layout, const Look& look) {
     const double unit = layout.fleet->unit;
     const double least = look.smallestText() / 12 / look.scale;
     if (least > unit) return std::min(least, mostCrowding * unit);
-    return look.stock ? std::min(unit, mostGrowth * unit * layout.fit.scale / look.scale) : unit;
+    return look.isOfWindow() ? std::min(unit, mostGrowth * unit * layout.fit.scale / look.scale)
+                             : unit;
 }
 
 Look lookInUnits(Look look, double unit) {
@@ -322,7 +323,7 @@ void FleetPainter::drawLegend() {
     const bool counted = std::ranges::any_of(fleet_.pools, bars);
     QStringList hints{counted ? CanvasText::tr("A bar stands for many nodes.")
                               : CanvasText::tr("One box is one node.")};
-    if (d_.look().stock) // Only a window can zoom.
+    if (d_.look().isOfWindow())
         hints.prepend(hints.first() + ' ' +
                       (counted ? CanvasText::tr("Zoom in to see them.")
                                : CanvasText::tr("Zoom in to see its pods.")));

@@ -7,7 +7,7 @@ namespace maqueta::views {
 void TileSheet::draw(Drawing& d, std::vector<PlacedTile> tiles, const Painter& drawTile) {
     constexpr std::size_t fewTiles = 500;
     const Look& look = d.look();
-    if (tiles.size() <= fewTiles || !look.stock || look.words) {
+    if (tiles.size() <= fewTiles || !look.isOfWindow() || look.words) {
         *this = {};
         for (const PlacedTile& tile : tiles) drawTile(d, tile);
         return;

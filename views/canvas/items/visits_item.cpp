@@ -296,7 +296,8 @@ void drawLostVisit(Drawing& d, QPointF at) {
 // A figure on a page tells how things are joined, and nothing moves in it. Labels of messages keep
 // clear of the words that lie below their level.
 void addVisits(SceneItems& items) {
-    if (items.scene.frame().options().pageWidth == 0)
+    const diagram::Board* board = items.scene.board();
+    if (items.scene.frame().options().pageWidth == 0 && !(board && board->isLive))
         items.addMotion("visits", level::dots, drawVisits);
 }
 

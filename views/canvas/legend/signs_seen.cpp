@@ -140,7 +140,7 @@ void seeSubject(SeenKeys& seen, const CanvasScene& scene) {
     const cluster::Picture& picture = scene.picture();
     const diagram::Layout& layout = scene.layout();
     // Nobody can click a picture that has left the window.
-    if (scene.look().stock && scene.frame().switches && !layout.workers.empty())
+    if (scene.look().isOfWindow() && scene.frame().switches && !layout.workers.empty())
         seen.insert("Switch");
 
     if (layout.as<diagram::StoreLayout>())

@@ -33,8 +33,8 @@ std::set<std::string> unitsInFrame(const diagram::Board& board, const diagram::E
 std::set<std::string> UnitMover::unitsOf(const Part& part) const {
     const diagram::Board& board = *scene().board();
     const QRectF box = view().boxOf(part);
-    if (box.isNull() || part.kind == Part::Kind::Edge || part.kind == Part::Kind::Note ||
-        !part.machine.isEmpty())
+    if (board.isLive || box.isNull() || part.kind == Part::Kind::Edge ||
+        part.kind == Part::Kind::Note || !part.machine.isEmpty())
         return {};
     for (const diagram::Element& element : board.elements)
         if (element.form == diagram::Element::Form::Frame && partOf(board, element) == part)
@@ -55,7 +55,7 @@ std::set<std::string> UnitMover::unitsAt(QPointF at) const {
     const diagram::Board& board = *scene().board();
     const Part part = scene().partAt(at);
     // The line of workers lies above the board.
-    if (!part.machine.isEmpty() || part.kind == Part::Kind::Network) return {};
+    if (board.isLive || !part.machine.isEmpty() || part.kind == Part::Kind::Network) return {};
     for (auto it = board.elements.rbegin(); it != board.elements.rend(); ++it) {
         if (it->folded || !toQt(it->box).contains(at)) continue;
         if (it->unit) {

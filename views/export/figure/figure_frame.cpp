@@ -24,6 +24,7 @@ application::Graph graphAsWritten(const application::Graph& running) {
     application::Graph written = *application::graphOf(manifests);
     written.leftOut = running.leftOut;
     written.others = running.others;
+    written.foundCalls = running.foundCalls;
     return written;
 }
 
@@ -71,6 +72,7 @@ std::shared_ptr<diagram::LayoutOptions> figureLayoutOptions(const Frame& frame,
     layout->subject = options.subject;
     layout->boards = figure.boards;
     layout->onPaper = true;
+    if (figure.kind == Figure::Storyboard) layout->liveFigure = options.liveBoard;
     layout->local = modelText;
     return layout;
 }

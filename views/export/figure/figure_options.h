@@ -70,6 +70,7 @@ struct FigureOptions {
     application::Detail detail = application::Detail::Normal;
     bool problems = true;
     application::SideFile sideFile = {};
+    std::set<application::ObjectId> stateless = {};   // As Board::stateless.
     bool split = false;                               // What is higher than the page gets several.
     std::shared_ptr<diagram::BoardCache> boards = {}; // Without it, each use lays the figure out.
 

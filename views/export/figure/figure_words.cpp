@@ -281,7 +281,10 @@ QString nameInLabels(const application::Graph& graph) {
 
 QString applicationTitle(const application::Graph& graph, const QString& source) {
     static const QRegularExpression anyFile(
-        QStringLiteral("^(k8s|kubernetes|manifest|deploy$|install$|all$|base$|release$|app$|-$)| "),
+        QStringLiteral("^(k8s|kube(rnetes|$)|manifest|kustomiz|-$|(all|apps?|base|charts?|config|"
+                       "default|deploy(ments?)?|"
+                       "dev(elopment)?|generic|helm|install|overlays?|prod(uction)?|release|src|"
+                       "staging|ya?mls?)$)| "),
         QRegularExpression::CaseInsensitiveOption);
     // Such a name says nothing of the application, and neither does one of several.
     QString name =

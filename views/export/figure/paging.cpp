@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/application/board.h"
 #include "diagram/figure/sketch.h"
+#include "diagram/figure/storyboard_figure.h"
 #include "views/canvas/application/board_painter.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/legend/signs_seen.h"
@@ -98,7 +99,7 @@ public:
 
     std::vector<std::unique_ptr<Sheet>> run() {
         if (options_.isOwnFigure()) {
-            addOwnFigure();
+            addOwnFigures();
         } else if (options_.isViewOnPage()) {
             pages_.push_back(viewPage(frame_, options_));
         } else {
@@ -132,10 +133,24 @@ private:
                         page.size().height() / height);
     }
 
-    void addOwnFigure() {
+    // Panels with the application's figure are high, so they may need several pages.
+    void addOwnFigures() {
+        diagram::Board whole = ownFigure(frame_, *options_.figure);
+        const double room = frame_.options().pageHeight;
+        if (!frame_.options().liveFigure || whole.bounds.h <= room)
+            return addOwnFigure(std::move(whole));
+
+        const story::Storyboard& storyboard = *options_.figure->storyboard;
+        const std::size_t panels = storyboard.panels.size();
+        const auto each = std::size_t(std::max(1.0, room * double(panels) / whole.bounds.h));
+        for (std::size_t first = 0; first < panels; first += each)
+            addOwnFigure(diagram::storyboardFigure(storyboard, frame_.options(), first, each));
+    }
+
+    void addOwnFigure(diagram::Board figure) {
         const cluster::Picture& picture = *frame_.picture;
         const diagram::Layout layout =
-            diagram::layoutAround(ownFigure(frame_, *options_.figure), picture, frame_.options());
+            diagram::layoutAround(std::move(figure), picture, frame_.options());
         const auto board = layout.as<diagram::ApplicationLayout>()->board;
         const auto notes = diagram::placeNotes(picture, layout, frame_.options());
 

@@ -53,7 +53,15 @@ std::set<SavedLayout::Style> styleOfFigure(const FigureParts& figure, Says says)
     if (figure.isFolded) all.insert(SavedLayout::Style::Folded);
     if (!figure.leftOut.empty()) all.insert(SavedLayout::Style::NoShared);
     if (figure.lacksFrames) all.insert(SavedLayout::Style::NoFrames);
+    if (figure.sharedLines == SharedLines::All) all.insert(SavedLayout::Style::AllLines);
+    if (figure.sharedLines == SharedLines::OfStores) all.insert(SavedLayout::Style::StoreLines);
     return all;
+}
+
+SharedLines sharedLinesOf(const SavedLayout& saved) {
+    if (saved.style.contains(SavedLayout::Style::AllLines)) return SharedLines::All;
+    return saved.style.contains(SavedLayout::Style::StoreLines) ? SharedLines::OfStores
+                                                                : SharedLines::None;
 }
 
 // Empty unless it runs in right angles.
@@ -212,7 +220,8 @@ std::optional<FigureParts> partsAsSaved(FigureParts whole, const SavedLayout& sa
     FigureParts figure =
         simplified(std::move(whole), survey,
                    {.folds = saved.style.contains(SavedLayout::Style::Folded),
-                    .omitsShared = saved.style.contains(SavedLayout::Style::NoShared)});
+                    .omitsShared = saved.style.contains(SavedLayout::Style::NoShared),
+                    .sharedLines = sharedLinesOf(saved)});
     if (saved.style.contains(SavedLayout::Style::NoFrames) && survey.options().groupBy.empty())
         figure = withoutFrames(std::move(figure));
     for (FigurePart& part : figure.parts)

@@ -1,0 +1,23 @@
+// A repository seldom has the charts that its own chart depends on. For a drawing, each gets a
+// stand-in: a chart with nothing but a Service, which the figure draws as a dashed box.
+#pragma once
+
+#include "manifest/manifest.h"
+
+#include <filesystem>
+
+namespace maqueta::app {
+
+struct Dependency {
+    std::string name;
+    std::string version; // A range, as in "~12.1" or "1.x.x".
+};
+
+std::vector<Dependency> missingDependenciesOf(const std::filesystem::path& chart);
+// `chart` must be a copy. Returns false when a file cannot be written.
+bool addStandIns(const std::vector<Dependency>& missing, const std::filesystem::path& chart);
+// A dependency that is called under a longer name, such as redis-master, has its box already.
+std::vector<manifest::ManifestObject>
+withoutIdleStandIns(std::vector<manifest::ManifestObject> objects);
+
+} // namespace maqueta::app

@@ -1,0 +1,101 @@
+#include "app/picture/assumptions.h"
+
+#include "api/view/cluster_view.h"
+#include "api/view/manifests.h"
+#include "api/view/references.h"
+#include "app/picture/design.h"
+#include "base/strings.h"
+#include "picture/picture.h"
+
+namespace maqueta::app {
+namespace {
+
+using Needs = std::map<api::ObjectId, std::set<std::string>>; // With the keys that are read.
+
+Needs needsOf(const std::vector<manifest::ManifestObject>& objects) {
+    Needs needs;
+    for (const manifest::ManifestObject& object : objects) {
+        for (const api::Reference& reference : api::referencesOf(object.json)) {
+            const bool isClaim = reference.target.kind == "PersistentVolumeClaim" &&
+                                 reference.use == api::Reference::Use::Files;
+            if (!reference.blocksStart() && !isClaim) continue;
+
+            std::set<std::string>& keys = needs[reference.target];
+            for (const api::Located& key : reference.keys) keys.insert(key.text());
+        }
+
+        for (const char* path :
+             {"spec.storageClassName", "spec.volumeClaimTemplates.spec.storageClassName"})
+            for (const api::Located& name : api::Located{object.json}.all(path))
+                if (!name.text().empty()) needs[{.kind = "StorageClass", .name = name.text()}];
+    }
+
+    // A volume that is written by hand needs no class.
+    for (const manifest::ManifestObject& object : objects) {
+        needs.erase(api::idOf(object.json));
+        if (api::idOf(object.json).kind == "PersistentVolume")
+            needs.erase({.kind = "StorageClass",
+                         .name = api::Located{object.json}.text("spec.storageClassName")});
+    }
+    needs.erase({.kind = "StorageClass", .name = "standard"}); // The cluster has it.
+    std::erase_if(needs, [](const auto& need) { return need.first.name == "kube-root-ca.crt"; });
+    return needs;
+}
+
+base::Json emptyObjectOf(const api::ObjectId& id, const std::set<std::string>& keys) {
+    base::Json json{{"apiVersion", "v1"}, {"kind", id.kind}, {"metadata", {{"name", id.name}}}};
+    if (!id.ns.empty()) json["metadata"]["namespace"] = id.ns;
+    for (const std::string& key : keys)
+        json[id.kind == "Secret" ? "stringData" : "data"][key] = "unknown";
+
+    if (id.kind == "StorageClass")
+        json.update({{"apiVersion", "storage.k8s.io/v1"},
+                     {"provisioner", "disk.maqueta.dev"},
+                     {"volumeBindingMode", "WaitForFirstConsumer"}});
+    if (id.kind == "PersistentVolumeClaim")
+        json["spec"] = {{"accessModes", {"ReadWriteOnce"}},
+                        {"resources", {{"requests", {{"storage", "1Gi"}}}}}};
+    return json;
+}
+
+// An image that cannot be pulled is a mistake in the manifests, and stays one.
+std::set<std::string> failingImagesIn(const cluster::World& world) {
+    const cluster::Picture picture = cluster::pictureOf(world);
+    const store::Root root = world.storeRoot();
+    std::set<std::string> images;
+    for (const cluster::PodPicture& pod : picture.pods) {
+        const bool hasWrongImage =
+            base::contains(pod.reason, "Image") && pod.reason != "ErrImageNeverPull";
+        if (pod.isFine() || pod.machine < 0 || hasWrongImage) continue;
+
+        const api::Object* object = api::ClusterView(root).get(api::Kind::Pod, pod.ns, pod.name);
+        if (!object) continue;
+
+        const api::PodSpec& spec = *api::objectAs<api::Pod>(object).spec;
+        for (const auto* list : {&spec.initContainers, &spec.containers})
+            for (const api::Container& container : *list) images.insert(container.image.str());
+    }
+    return images;
+}
+
+} // namespace
+
+std::vector<std::string> assumeWhatIsLacking(HeadlessPlan& plan) {
+    for (const auto& [id, keys] : needsOf(plan.toDraw))
+        plan.toDraw.emplace(plan.toDraw.begin())->json = emptyObjectOf(id, keys);
+
+    HeadlessPlan trial{.document = plan.document, .configuration = plan.configuration};
+    history::History history = beginHistory(trial).value();
+    trial.review =
+        reviewInOwnOrder(plan.toDraw, history.world().storeRoot(), plan.document.settings.version);
+    trial.objects = trial.review.objects();
+    if (!runPlan(history, trial, sim::minutes(1))) return {};
+    runUntilSettled(history);
+
+    const std::set<std::string> images = failingImagesIn(history.world());
+    plan.document.settings.assumedImages.assign(images.begin(), images.end());
+    plan.configuration = plan.document.settings.configuration().value();
+    return {images.begin(), images.end()};
+}
+
+} // namespace maqueta::app

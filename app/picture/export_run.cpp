@@ -1,0 +1,177 @@
+#include "app/picture/export_run.h"
+
+#include "api/view/manifests.h"
+#include "app/console/output.h"
+#include "app/input/manifests.h"
+#include "app/picture/assumptions.h"
+#include "app/picture/design.h"
+#include "app/picture/export_remarks.h"
+#include "base/strings.h"
+#include "story/workload_pods.h"
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+// A figure of more has room only for names, so running their pods would be in vain.
+constexpr std::ptrdiff_t mostWorkloadsWithState = 300;
+
+// One faulty file must not cost a whole repository its picture.
+base::Status adaptPlan(HeadlessPlan& plan, const ExportRun& run, bool isRepository) {
+    manifest::Review read = std::move(plan.review);
+    plan.review = (run.isDesign ? reviewOfDesign : reviewInOwnOrder)(
+        std::move(plan.toDraw), run.history.world().storeRoot(), plan.document.settings.version);
+    plan.objects = plan.review.objects();
+
+    std::ranges::move(plan.review.warnings, std::back_inserter(read.warnings));
+    if (isRepository && !plan.objects.empty())
+        std::ranges::move(std::exchange(plan.review.refused, {}),
+                          std::back_inserter(read.warnings));
+    plan.review.warnings = std::move(read.warnings);
+    plan.review.foundCalls = std::move(read.foundCalls);
+    if (base::Status accepted = checkAccepted(plan.review); !accepted) return accepted;
+
+    // An example of the program is a running cluster, as in the window.
+    const auto isExample = [](const manifest::ReviewedObject& object) {
+        return object.manifest.isExample;
+    };
+    plan.review.isDesign = run.isDesign && std::ranges::none_of(plan.review.accepted, isExample);
+    for (const manifest::ReviewedObject& object : plan.review.accepted)
+        if (const api::ObjectId id = api::idOf(object.manifest.json); object.isStandIn())
+            print(stderr,
+                  "The manifests lack the %s %s. The diagram is drawn as if it were there.\n",
+                  id.kind.c_str(), id.name.c_str());
+    return {};
+}
+
+bool hasTooManyWorkloads(const HeadlessPlan& plan) {
+    return std::ranges::count_if(plan.objects, [](const base::Json& object) {
+               return api::info(api::idOf(object).kind).hasPods();
+           }) > mostWorkloadsWithState;
+}
+
+base::Status applyAll(history::History& history, const HeadlessPlan& plan) {
+    const sim::Time from = history.now();
+    awaitNodes(history);
+    if (base::Status applied = history.act(plan.review.act(plan.title)); !applied) return applied;
+
+    while (!areAllAnswered(history, plan, from) && history.now() < from + usualExportRun)
+        history.advance(history.now() + sim::seconds(2));
+    return {};
+}
+
+// The model lacks their operators, disks and programs, so they must not look broken.
+void leaveOutState(const QStringList& waiting, const ExportRun& run, views::FigureOptions& figure) {
+    figure.state = false;
+    for (const story::WorkloadId& id :
+         story::lackingWorkloads(cluster::pictureOf(run.history.world())))
+        figure.stateless.insert({id.kind, id.ns, id.name});
+
+    tellLines(QString(run.isDesign ? "The manifests are drawn as written, because some pods do not "
+                                     "get ready in the model:\n  "
+                                   : "These are drawn without state, because their pods do not get "
+                                     "ready in the model:\n  ") +
+              waiting.join("\n  "));
+}
+
+// Waits for the pods, unless the figure shows no state.
+base::Status settle(ExportRun& run, const HeadlessPlan& plan, views::FigureOptions* figure) {
+    if (run.isDesign && figure->state && hasTooManyWorkloads(plan)) {
+        figure->state = false;
+        tellLines("The manifests are drawn as written, because they have over 300 workloads.");
+    }
+    if (base::Status applied = applyAll(run.history, plan); !applied) return applied;
+    if (run.isDesign && !figure->state) return {};
+
+    run.history.advance(std::max(run.history.now(), run.from + sim::minutes(1)));
+    const std::size_t added = runUntilSettled(run.history).size();
+    const QStringList waiting = waitingInModelOnly(run.history.world());
+    if (figure && !waiting.isEmpty()) leaveOutState(waiting, run, *figure);
+    if (added == 0 || (run.isDesign && !figure->state)) return {};
+
+    tellLines(moreWorkersText(added));
+    if (figure && figure->detail == application::Detail::Full)
+        figure->remarks << moreWorkersText(added);
+    return {};
+}
+
+std::string busiestWorkerOf(const cluster::Picture& now) {
+    const auto busiest =
+        std::ranges::max_element(now.machines, {}, [&](const cluster::MachinePicture& machine) {
+            const bool isWorker = machine.spec.role == cluster::Role::Worker;
+            return std::pair(machine.on && machine.spec.isNode(),
+                             2 * story::podsOn(now, machine) + int(isWorker));
+        });
+    return busiest->spec.name;
+}
+
+base::Status loseMachine(ExportRun& run, const ExportWish& wish) {
+    const cluster::Picture now = cluster::pictureOf(run.history.world());
+    const std::string name =
+        *wish.lose == "worker" && !now.machine("worker") ? busiestWorkerOf(now) : *wish.lose;
+    if (!now.machine(name))
+        return base::Error{
+            .message =
+                "--lose is worker, or the name of a machine, and there is none called " + name};
+
+    run.history.advance(run.history.now() + sim::seconds(5));
+    if (base::Status lost = run.history.act(cluster::PowerOff{name}); !lost) return lost;
+
+    const bool beginsAtLoss = wish.plays() && !wish.film.wholeStory;
+    run.cursor = beginsAtLoss ? std::optional(run.history.now()) : std::nullopt;
+    run.history.advance(run.history.now() + sim::minutes(1));
+    return {};
+}
+
+} // namespace
+
+sim::Duration lengthToRun(const HeadlessPlan& plan, const ExportWish& wish, sim::Duration length) {
+    if (!wish.plays()) return length;
+    constexpr sim::Duration toAnswer = sim::seconds(5);
+    for (const ScriptEntry& entry : plan.script.entries)
+        length = std::max({length, entry.until(), entry.after + toAnswer});
+    return length;
+}
+
+base::Result<ExportRun> runForExport(HeadlessPlan& plan, ExportWish& wish,
+                                     std::optional<sim::Duration> length) {
+    const bool applies = !plan.toDraw.empty(), isScripted = !plan.script.file.empty();
+    const bool settles = applies && plan.file.empty() && !isScripted && !length &&
+                         (wish.options.subject == cluster::Subject::Application || wish.lose);
+    if (settles && wish.lose)
+        if (const auto images = assumeWhatIsLacking(plan); !images.empty())
+            print(stderr,
+                  "These images do not get ready in the model, and are assumed to work: %s\n",
+                  base::joined(images, ", ").c_str());
+
+    ExportRun run{beginHistory(plan).value()};
+    run.isDesign = settles && wish.options.isPaperBoard() && !wish.lose;
+    run.isAsWritten = run.isDesign && !wish.options.figure->state;
+
+    if (applies)
+        if (const base::Status adapted = adaptPlan(plan, run, wish.drawsFolder); !adapted)
+            return adapted.error();
+    if (applies && plan.file.empty() && wish.options.isPaperBoard())
+        plan.title = wish.options.figure->source.toStdString();
+    // What the model leaves out is no news in a figure that nothing runs in.
+    run.isAsWritten ? printWarnings(plan.review.warnings)
+                    : tellReview(plan.review, run.history.world());
+
+    if (settles) {
+        if (const base::Status ran = settle(run, plan, wish.applicationFigure()); !ran)
+            return ran.error();
+    } else if (plan.file.empty() || applies || isScripted || length) {
+        auto checks =
+            runPlan(run.history, plan, lengthToRun(plan, wish, length.value_or(usualExportRun)));
+        if (!checks) return checks.error();
+        run.checks = *std::move(checks);
+        if (!wish.film.wholeStory) run.cursor = run.from + length.value_or(usualExportRun);
+    }
+
+    if (wish.lose)
+        if (const base::Status lost = loseMachine(run, wish); !lost) return lost.error();
+    return run;
+}
+
+} // namespace maqueta::app

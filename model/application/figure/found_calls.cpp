@@ -1,0 +1,101 @@
+#include "application/figure/found_calls.h"
+
+#include "api/view/manifests.h"
+#include "application/figure/side_file.h"
+
+namespace maqueta::application {
+namespace {
+
+using Ends = std::pair<ObjectId, ObjectId>;
+
+// A call goes to a Service, and the figure draws it to the workload behind that.
+std::map<ObjectId, std::vector<ObjectId>> servicesByWorkload(const Graph& graph) {
+    std::map<ObjectId, std::vector<ObjectId>> services;
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Selects) services[edge.to].push_back(edge.from);
+    return services;
+}
+
+Edge edgeOf(const FoundCall& call, const ObjectId& target) {
+    Edge edge{EdgeType::Calls, call.from, target, 0, EdgeOrigin::Variable};
+    edge.guessed = call.guessed;
+    if (call.file.empty()) return edge;
+
+    edge.origin = EdgeOrigin::Search;
+    edge.found = {MAQUETA_TEXT("Application", "in {file}, line {line}"),
+                  {{"file", call.file}, {"line", std::to_string(call.line)}}};
+    edge.file = call.file;
+    edge.line = call.line;
+    return edge;
+}
+
+} // namespace
+
+base::Json toJson(const FoundCall& call) {
+    base::Json json{{"from", call.from.text()}, {"file", call.file}, {"line", call.line}};
+    switch (call.outside) {
+    case Outside::No: json["to"] = call.to.text(); break;
+    case Outside::Store: json["store"] = call.to.name; break;
+    case Outside::Queue: json["queue"] = call.to.name; break;
+    }
+    return json;
+}
+
+std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls,
+                                          const Graph& graph) {
+    if (calls.empty()) return {};
+    std::map<std::string, ObjectId> ids;
+    for (const Node& node : graph.nodes) ids.emplace(node.id.text(), node.id);
+
+    std::vector<FoundCall> found;
+    for (const base::Json& json : calls) {
+        const api::Located saved{json};
+        FoundCall call{ids[saved.text("from")], ids[saved.text("to")], saved.text("file")};
+        if (const base::Json& line = saved.at("line").value; line.is_number_unsigned())
+            call.line = line.get<std::size_t>();
+
+        for (const auto& [key, what] :
+             {std::pair{"store", Outside::Store}, {"queue", Outside::Queue}})
+            if (const std::string name = saved.text(key); !name.empty()) {
+                call.to = externalId(name);
+                call.outside = what;
+            }
+        if (!call.from.empty() && !call.to.empty()) found.push_back(std::move(call));
+    }
+    return found;
+}
+
+void addFoundCalls(Graph& graph) {
+    if (graph.foundCalls.empty()) return;
+    auto services = servicesByWorkload(graph);
+    std::set<Ends> known;
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Calls) known.emplace(edge.from, edge.to);
+
+    std::map<ObjectId, Outside> servers;
+    for (const FoundCall& call : graph.foundCalls) {
+        const bool isOutside = call.outside != Outside::No;
+        if (!graph.find(call.from) || (!isOutside && !graph.find(call.to))) continue;
+
+        std::vector<ObjectId>& targets = services[call.to];
+        if (targets.empty()) targets = {call.to};
+        const auto isKnown = [&](const ObjectId& to) { return known.contains({call.from, to}); };
+        if (std::ranges::any_of(targets, isKnown)) continue;
+
+        known.emplace(call.from, targets.front());
+        graph.edges.push_back(edgeOf(call, targets.front()));
+        if (isOutside && !graph.find(call.to)) servers.emplace(call.to, call.outside);
+    }
+
+    for (const auto& [id, what] : servers)
+        graph.nodes.push_back({.id = id, .generated = true, .facts = Other{.outside = what}});
+    graph.sort();
+}
+
+ObjectId OutsideNames::idOf(const std::string& host, const std::string& key) {
+    const auto [name, isNew] = names_.try_emplace(host, key);
+    if (isNew && ++hostsOfKey_[key] > 1) name->second += ' ' + std::to_string(hostsOfKey_[key]);
+    return externalId(name->second);
+}
+
+} // namespace maqueta::application

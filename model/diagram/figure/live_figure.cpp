@@ -1,0 +1,199 @@
+#include "diagram/figure/live_figure.h"
+
+#include "api/kind.h"
+#include "diagram/application/text_layout.h"
+#include "diagram/figure/sketch.h"
+#include "picture/pod_table.h"
+
+namespace maqueta::diagram {
+namespace {
+
+constexpr double stateBadge = 19; // Its height.
+
+// What is true of a workload's pods, whatever the API says.
+struct PodHealth {
+    application::ObjectId id = {};
+    bool exists = false;
+    int wanted = 0;
+    int serving = 0;
+    bool losesCalls = false;     // A pod is dead, and its Service does not know it yet.
+    std::string newMachine = {}; // A pod that has come during the story serves there.
+
+    bool isDown() const { return wanted > 0 && serving == 0; }
+    bool lacks() const { return serving < wanted; }
+};
+
+class StateMarker {
+public:
+    StateMarker(const cluster::Picture& now, const LayoutOptions& options)
+        : now_(now)
+        , options_(options)
+        , board_(*options.liveFigure)
+        , sketch_(board_, options)
+        , pods_(cluster::podsByWorkload(now))
+        , units_(board_.units.size()) {}
+
+    Board run() {
+        for (std::size_t i = 0; i < board_.elements.size(); ++i) addToUnit(i);
+        for (const UnitState& unit : units_) {
+            if (unit.workloads.empty()) continue;
+            markPods(unit);
+            markBox(unit);
+        }
+        for (Connector& line : board_.connectors) markCall(line);
+
+        board_.bounds = board_.whole = options_.liveFigure->bounds;
+        return std::move(board_);
+    }
+
+private:
+    struct UnitState {
+        std::optional<std::size_t> body; // Elements.
+        std::vector<std::size_t> hexagons;
+        std::vector<PodHealth> workloads; // The first is the box's own, and others are folded in.
+
+        bool isDown() const { return !workloads.empty() && workloads.front().isDown(); }
+    };
+
+    // A Job has no pods most of the time, and nothing is wrong with that.
+    bool hasState(const application::ObjectId& id) const {
+        return api::info(id.kind).hasPods() && !cluster::runsOnce(id.kind) &&
+               !cluster::runsOnSchedule(id.kind) && !board_.stateless.contains(id);
+    }
+
+    void addToUnit(std::size_t index) {
+        const Element& element = board_.elements[index];
+        if (!element.unit) return;
+
+        UnitState& unit = units_[*element.unit];
+        if (!unit.body) unit.body = index;
+        if (element.form == Element::Form::Pod) unit.hexagons.push_back(index);
+        if (hasState(element.id)) unit.workloads.push_back(healthOf(element.id));
+    }
+
+    PodHealth healthOf(const application::ObjectId& id) const {
+        const cluster::WorkloadKey key{id.kind, id.ns, id.name};
+        const cluster::WorkloadPicture* workload = now_.workload(key);
+        const auto pods = pods_.find(key);
+        PodHealth health{id, workload || pods != pods_.end()};
+        health.wanted = workload ? workload->wanted : int(health.exists);
+        if (pods == pods_.end()) return health;
+
+        for (const std::uint32_t index : pods->second) {
+            const cluster::PodPicture& pod = now_.pods[index];
+            const cluster::MachinePicture* machine = now_.machineAt(pod.machine);
+            if (!workload && pod.look == cluster::PodLook::Succeeded) health.wanted = 0;
+            if (pod.look != cluster::PodLook::Ready) continue;
+
+            const bool serves = pod.running && machine && machine->plugged;
+            health.serving += int(serves);
+            health.losesCalls = health.losesCalls || !serves;
+            if (serves && options_.storyBegin && pod.created >= *options_.storyBegin)
+                health.newMachine = machine->spec.name;
+        }
+        return health;
+    }
+
+    // One hexagon may stand for all pods, and a series of workloads has one row for all.
+    void markPods(const UnitState& unit) {
+        const PodHealth& own = unit.workloads.front();
+        int wanted = 0, serving = 0;
+        for (const PodHealth& each : unit.workloads) wanted += each.wanted, serving += each.serving;
+        if (wanted != std::ssize(unit.hexagons)) serving = own.serving;
+        if (own.exists && own.wanted > 0 && !own.lacks() && unit.workloads.size() == 1)
+            serving = int(unit.hexagons.size());
+
+        for (const std::size_t index : unit.hexagons) {
+            sketch_[index].hollow = serving-- <= 0;
+            if (options_.hueOf) sketch_[index].hue = options_.hueOf(own.id.ns, own.id.name);
+        }
+    }
+
+    void markBox(const UnitState& unit) {
+        Element& body = sketch_[*unit.body];
+        const auto lacking = std::ranges::find_if(unit.workloads, &PodHealth::lacks);
+        const auto moved = std::ranges::find_if(
+            unit.workloads, [](const PodHealth& each) { return !each.newMachine.empty(); });
+
+        if (lacking != unit.workloads.end()) {
+            if (lacking->isDown() && lacking->id == body.id) body.mark = Element::Mark::Failed;
+            const std::string owner = lacking->id == body.id ? "" : lacking->id.name + ": ";
+            addBadge(body.box, owner + sketch_.say(wordsOfLack(*lacking)), Element::Mark::Failed);
+        } else if (moved != unit.workloads.end()) {
+            body.mark = Element::Mark::Lead;
+            addBadge(body.box,
+                     sketch_.say({MAQUETA_TEXT("Board", "new on {machine}"),
+                                  {{"machine", moved->newMachine}}}),
+                     Element::Mark::Lead);
+        } else if (!unit.workloads.front().exists) {
+            body.mark = Element::Mark::Off;
+        }
+    }
+
+    static base::Sentence wordsOfLack(const PodHealth& health) {
+        if (health.isDown()) return {MAQUETA_TEXT("Board", "down")};
+        return {MAQUETA_TEXT("Board", "{n} of {all} up"),
+                {{"n", std::to_string(health.serving)}, {"all", std::to_string(health.wanted)}}};
+    }
+
+    // It lies on the lower edge, because arrowheads and their ports come from above.
+    void addBadge(Box host, const std::string& text, Element::Mark mark) {
+        constexpr double overhang = 6, widest = 150;
+        const Label::Style style =
+            tinted(figureBold, mark == Element::Mark::Failed ? Tint::Failed : Tint::Lead);
+        const std::string shown = shortened(text, style, widest);
+        const double width = labelWidth(shown, style) + 12;
+        const double left =
+            std::max(host.right() + overhang - width, options_.liveFigure->bounds.x);
+
+        sketch_.name(sketch_.box(Element::Form::Card, {left, host.bottom() - 4, width, stateBadge},
+                                 shown, mark),
+                     style);
+    }
+
+    void markCall(Connector& line) const {
+        const auto from = board_.elements[line.from].unit, to = board_.elements[line.to].unit;
+        if (!from || !to) return;
+
+        const UnitState& target = units_[*to];
+        if (units_[*from].isDown()) {
+            line.tint = Tint::Faint;
+        } else if (target.isDown() ||
+                   (!target.workloads.empty() && target.workloads.front().losesCalls)) {
+            line.tint = Tint::Failed;
+            line.fails = target.isDown();
+        }
+    }
+
+    const cluster::Picture& now_;
+    const LayoutOptions& options_;
+    Board board_;
+    Sketch sketch_;
+    cluster::PodsByWorkload pods_;
+    std::vector<UnitState> units_; // One for each of Board::units.
+};
+
+} // namespace
+
+Board asLiveFigure(Board figure, const LayoutOptions& options) {
+    Sketch sketch(figure, options);
+    figure.isLive = true;
+    figure.saved = nullptr;
+
+    const Box drawn = figure.bounds;
+    figure.bounds = {drawn.x - 8, drawn.y - 4, drawn.w + 16, drawn.h + stateBadge + 4};
+    if (std::ranges::any_of(figure.connectors,
+                            [](const Connector& line) { return line.dashed && line.edge; }))
+        sketch.remark(
+            {drawn.x, figure.bounds.bottom() + 6},
+            sketch.say({MAQUETA_TEXT("Board", "A dashed call is likely, but not certain.")}),
+            figureSoft);
+    figure.whole = figure.bounds;
+    return figure;
+}
+
+Board liveFigureAt(const cluster::Picture& now, const LayoutOptions& options) {
+    return StateMarker(now, options).run();
+}
+
+} // namespace maqueta::diagram

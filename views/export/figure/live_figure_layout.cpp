@@ -1,0 +1,62 @@
+#include "views/export/figure/live_figure_layout.h"
+
+#include "diagram/figure/live_figure.h"
+#include "views/export/figure/figure_frame.h"
+
+#include <algorithm>
+
+namespace maqueta::views {
+namespace {
+
+constexpr QSize usualFilmSize{960, 600};
+constexpr diagram::Point roomInFilm{900, 420}; // Above the workers and the caption.
+constexpr double heightInPanel = 340;          // Two panels fit a page.
+
+QSize filmSizeFor(const diagram::Board& figure) {
+    constexpr double leastScale = 0.85, mostGrowth = 2;
+    const double excess = std::max(figure.bounds.w / roomInFilm.x, figure.bounds.h / roomInFilm.y);
+    return usualFilmSize * std::clamp(excess * leastScale, 1.0, mostGrowth);
+}
+
+} // namespace
+
+Frame liveFigureFrame(const Frame& frame, FigureOptions figure, bool isPanel) {
+    figure.kind = Figure::View;
+    figure.state = figure.split = false;
+    if (figure.detail == application::Detail::Full) figure.detail = application::Detail::Normal;
+    Frame still = figureFrame(frame, {.subject = cluster::Subject::Application, .figure = figure});
+
+    diagram::LayoutOptions layout = still.options();
+    if (layout.sideFile->layout.empty() && layout.arrangement.empty()) {
+        layout.fillsPage = !isPanel;
+        layout.pageWidth = isPanel ? infoOf(Page::A4).width - 5 * figureMargin : roomInFilm.x;
+        layout.pageHeight = isPanel ? heightInPanel : roomInFilm.y;
+    }
+    still.layout = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
+    return still;
+}
+
+std::shared_ptr<const diagram::Board> liveBoardOf(const Frame& still,
+                                                  const std::atomic<bool>* stop) {
+    diagram::LayoutOptions layout = still.options();
+    layout.stop = stop;
+    diagram::Board figure = diagram::boardOf(still.picture.get(), layout, still.application);
+    if (!figure.isFigure) return nullptr;
+    return std::make_shared<const diagram::Board>(diagram::asLiveFigure(std::move(figure), layout));
+}
+
+void fixLiveFigure(const Frame& frame, PictureOptions& options) {
+    if (!options.liveFigure) return;
+
+    const auto board =
+        liveBoardOf(liveFigureFrame(frame, *options.liveFigure, options.isOwnFigure()));
+    if (options.film && options.size.isEmpty())
+        options.size = board ? filmSizeFor(*board) : usualFilmSize;
+    if (!board) return;
+
+    diagram::Board figure = *board;
+    figure.stateless = options.liveFigure->stateless;
+    options.liveBoard = std::make_shared<const diagram::Board>(std::move(figure));
+}
+
+} // namespace maqueta::views
