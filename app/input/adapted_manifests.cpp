@@ -136,8 +136,10 @@ void adaptForDrawing(std::vector<manifest::ManifestObject>& objects, base::Warni
     }
 }
 
-std::set<std::string> imageNamesIn(const std::vector<manifest::ManifestObject>& objects) {
+std::set<std::string> imageNamesIn(std::vector<manifest::ManifestObject> objects) {
     std::set<std::string> names;
+    base::Warnings unheard;
+    adaptForDrawing(objects, unheard); // The containers of a removed version are not known.
     for (const manifest::ManifestObject& object : objects)
         for (const api::Located& container : api::containersOf(object.json)) {
             const std::string image = container.text("image");

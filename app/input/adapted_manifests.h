@@ -15,7 +15,7 @@ void adaptForDrawing(std::vector<manifest::ManifestObject>& objects, base::Warni
 bool needsAdapting(const manifest::ManifestObject& object);
 
 // Those of their containers, without registry and tag.
-std::set<std::string> imageNamesIn(const std::vector<manifest::ManifestObject>& objects);
+std::set<std::string> imageNamesIn(std::vector<manifest::ManifestObject> objects);
 
 std::shared_ptr<const application::Graph>
 graphOfObjects(const std::vector<manifest::ManifestObject>& objects);

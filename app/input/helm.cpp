@@ -143,8 +143,9 @@ bool hasRemovedVersion(std::string_view rendered) {
     });
 }
 
-std::optional<fs::path> copyAsServed(const fs::path& chart, const fs::path& into) {
-    const fs::path copy = into / "charts" / "chart";
+std::optional<fs::path> copyAsServed(const fs::path& chart, const fs::path& into,
+                                     const std::string& name) {
+    const fs::path copy = into / "charts" / name;
     std::uint64_t room = largestChart;
     const auto copyFile = [&](const fs::path& from, const fs::path& to) {
         const auto bytes = platform::readPlainFile(from.string(), largestChart);

@@ -23,7 +23,8 @@ bool hasRemovedVersion(std::string_view rendered);
 // Copies a chart into the folder, so that its questions for a removed API version get the answer
 // no. Returns the copy's path, or nothing when that fails.
 std::optional<std::filesystem::path> copyAsServed(const std::filesystem::path& chart,
-                                                  const std::filesystem::path& into);
+                                                  const std::filesystem::path& into,
+                                                  const std::string& name = "chart");
 
 // The kustomize of older kubectls refuses Helm 4, which renders its charts just as well. So it gets
 // this program as its helm, which answers for the version and passes on the rest.

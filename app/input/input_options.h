@@ -19,6 +19,7 @@ struct InputOptions {
     bool adapts = false;      // For a drawing: see adapted_manifests.h and repository.h.
     bool searches = false;    // A folder is searched for calls: see folder_search.h.
     std::string variant = {}; // The folder to draw, of several that define the same workloads.
+    std::string root = {};    // The named folder. A chart may depend on the others within it.
     std::vector<std::string> outputs = {}; // The command writes these, so they must not be read.
 };
 

@@ -117,15 +117,17 @@ base::Result<std::string> renderWithStandIns(const fs::path& chart, const InputO
                                              const std::stop_token& stop,
                                              const platform::HearErrors& hear,
                                              ManifestInput& input) {
-    const std::vector<Dependency> missing =
+    std::vector<Dependency> missing =
         options.adapts ? missingDependenciesOf(chart) : std::vector<Dependency>();
     if (missing.empty()) return renderChart(chart, options, stop, hear, input);
 
     const platform::TemporaryFolder folder;
     const auto copy =
         folder.isValid() ? copyAsServed(chart, folder.filePath("copy")) : std::nullopt;
+    if (copy) missing = addNeighbours(std::move(missing), options.root, *copy);
     if (!copy || !addStandIns(missing, *copy))
         return renderChart(chart, options, stop, hear, input);
+    if (missing.empty()) return renderChart(*copy, options, stop, hear, input);
 
     const base::SentenceFields names{
         {"names", base::joined(missing, ", ", [](const Dependency& each) { return each.name; })}};
@@ -328,15 +330,19 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
             {MAQUETA_TEXT("Refusals", "the name of a namespace has at most 63 lower-case letters "
                                       "and digits, with hyphens between them")});
 
-    const auto read = [&](const fs::path& path) {
-        return readPath(path, options, stop, hear, input);
-    };
     Objects all;
     for (const fs::path& path : paths) {
         if (!options.outputs.empty())
             if (base::Status kept = checkInputsStay(options.outputs, pathsBehind(path)); !kept)
                 return kept.error();
 
+        InputOptions within = options;
+        within.root = path.string();
+        const auto read = [&](const fs::path& part) {
+            // What a folder that nobody has named fails with, becomes a warning.
+            const platform::HearErrors deaf = [](const std::string&) {};
+            return readPath(part, within, stop, part == path ? hear : deaf, input);
+        };
         base::Result<Objects> objects = readAdapted(path, options, read, input);
         // A pattern such as *.yaml also brings a chart's values.
         if (!objects && options.adapts && paths.size() > 1 && !mayHoldManifests(path)) {

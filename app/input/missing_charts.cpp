@@ -4,7 +4,9 @@
 #include "api/view/manifests.h"
 #include "app/input/adapted_manifests.h"
 #include "app/input/helm.h"
+#include "app/input/links.h"
 #include "app/platform/files.h"
+#include "app/platform/paths.h"
 #include "application/figure/side_file.h"
 #include "base/strings.h"
 #include "yaml/yaml.h"
@@ -42,6 +44,12 @@ std::string serviceTemplate() {
         .dump();
 }
 
+std::filesystem::path folderAt(std::string_view repository, const std::filesystem::path& chart) {
+    constexpr std::string_view scheme = "file://";
+    return repository.starts_with(scheme) ? chart / repository.substr(scheme.size())
+                                          : std::filesystem::path();
+}
+
 bool isStandInService(const manifest::ManifestObject& object) {
     return api::Located{object.json}
         .at("metadata.labels")
@@ -66,9 +74,22 @@ std::vector<Dependency> missingDependenciesOf(const std::filesystem::path& chart
             const bool isPlain = api::dns1123LabelErrors(base::lowerCase(name)).empty();
             if (isPlain && !fetched.contains(name) &&
                 !base::findBy(missing, &Dependency::name, name))
-                missing.push_back({name, each.text("version")});
+                missing.push_back(
+                    {name, each.text("version"), folderAt(each.text("repository"), chart)});
         }
     }
+    return missing;
+}
+
+std::vector<Dependency> addNeighbours(std::vector<Dependency> missing,
+                                      const std::filesystem::path& root,
+                                      const std::filesystem::path& copy) {
+    std::erase_if(missing, [&](const Dependency& each) {
+        const bool isNeighbour = !each.folder.empty() && !leavesFolder(each.folder, root) &&
+                                 chartName(each.folder) == each.name &&
+                                 checkChartLinks(platform::realPath(each.folder));
+        return isNeighbour && copyAsServed(platform::realPath(each.folder), copy, each.name);
+    });
     return missing;
 }
 

@@ -27,8 +27,12 @@ public:
         if (skipped.size() == 1)
             base::warn(input_.warnings, manifest::skippedFile(skipped.front().string()));
         if (skipped.size() > 1)
-            warn({MAQUETA_TEXT("Refusals",
-                               "skipped with {count} more files, because they hold no manifest"),
+            warn({skipped.size() == 2
+                      ? MAQUETA_TEXT("Refusals",
+                                     "skipped with one more file, because they hold no manifest")
+                      : MAQUETA_TEXT(
+                            "Refusals",
+                            "skipped with {count} more files, because they hold no manifest"),
                   {{"count", std::to_string(skipped.size() - 1)}}},
                  skipped.front());
     }
@@ -78,7 +82,7 @@ private:
     void add(const std::filesystem::path& path, const std::filesystem::path& folder) {
         auto objects = read_(path);
         if (!objects) return base::warn(input_.warnings, objects.error());
-        sources_.push_back({folder, *std::move(objects), path == folder});
+        sources_.push_back({folder, *std::move(objects), path == folder, path});
     }
 
     void tell(const Variants& choice) {
@@ -87,16 +91,16 @@ private:
             input_.variants.insert(lastNameOf(other));
         if (input_.chosenVariant.empty()) input_.chosenVariant = lastNameOf(choice.chosen);
 
-        warn({choice.areApplications
-                  ? MAQUETA_TEXT("Refusals",
-                                 "this application is drawn. These folders hold others, and are "
-                                 "left out: {others} (--variant NAME takes one of them)")
-                  : MAQUETA_TEXT("Refusals",
-                                 "this variant is drawn. These folders define its workloads "
-                                 "too, and are left out: {others} (--variant NAME takes "
-                                 "one of them)"),
-              {{"others", base::joined(choice.others, ", ", lastNameOf)}}},
-             choice.chosen);
+        warn(
+            {choice.areApplications
+                 ? MAQUETA_TEXT("Refusals",
+                                "this application is drawn. These folders hold others, and are "
+                                "left out: {others} (--variant NAME takes one of them)")
+                 : MAQUETA_TEXT("Refusals", "this variant is drawn. These define its workloads "
+                                            "too, and are left out: {others} (--variant NAME takes "
+                                            "one of them)"),
+             {{"others", base::joined(choice.others, ", ", lastNameOf)}}},
+            choice.chosen);
     }
 
     const ReadPath& read_;

@@ -31,6 +31,7 @@ struct Candidate {
     std::set<std::string> images = {};
     bool isBuilt = false;
     bool isWanted = false;
+    bool isFragment = false; // It needs a Service that only its variants have.
 
     void add(const ManifestSource& source) {
         sources.push_back(&source);
@@ -44,11 +45,18 @@ struct Candidate {
     }
 
     // Two applications may each bring the same definition of a cache or a database.
-    bool hasWorkloadOf(const Candidate& other) const {
-        return std::ranges::any_of(workloads, [&](const auto& workload) {
+    std::ptrdiff_t workloadsInCommonWith(const Candidate& other) const {
+        return std::ranges::count_if(workloads, [&](const auto& workload) {
             const auto same = other.workloads.find(workload.first);
             if (same == other.workloads.end()) return false;
             return same->second != workload.second || !isStore(workload.second);
+        });
+    }
+
+    // They are the usual kind, where variants differ in nothing else.
+    std::ptrdiff_t deployments() const {
+        return std::ranges::count_if(workloads, [](const auto& workload) {
+            return api::idOf(workload.second).kind == "Deployment";
         });
     }
 
@@ -59,7 +67,8 @@ struct Candidate {
             const auto same = other.services.find(service.first);
             return same != other.services.end() && same->second != service.second;
         };
-        if (hasWorkloadOf(other) || std::ranges::any_of(services, leadsElsewhere)) return true;
+        if (workloadsInCommonWith(other) > 0 || std::ranges::any_of(services, leadsElsewhere))
+            return true;
 
         const auto repeatsImages = [](const Candidate& built, const Candidate& known) {
             const auto isKnown = [&](const std::string& name) {
@@ -71,6 +80,26 @@ struct Candidate {
         return repeatsImages(*this, other) || (other.isWanted && repeatsImages(other, *this));
     }
 };
+
+void markFragment(Candidate& candidate, const std::vector<Candidate>& all) {
+    std::set<std::string> ofVariants;
+    for (const Candidate& other : all)
+        if (&other != &candidate && candidate.workloadsInCommonWith(other) > 0)
+            for (const auto& [id, selector] : other.services) ofVariants.insert(id.name);
+    for (const auto& [id, selector] : candidate.services) ofVariants.erase(id.name);
+    if (ofVariants.empty()) return;
+
+    std::vector<manifest::ManifestObject> objects;
+    for (const ManifestSource* source : candidate.sources)
+        objects.insert(objects.end(), source->objects.begin(), source->objects.end());
+    const auto graph = graphOfObjects(objects);
+    const auto lacksIt = [&](const application::Problem& problem) {
+        return problem.kind == application::Problem::Kind::Service &&
+               ofVariants.contains(problem.target.name);
+    };
+    // One missing Service may be an option, such as a tracer.
+    candidate.isFragment = std::ranges::count_if(graph->problems, lacksIt) > 1;
+}
 
 // What a folder would add to the figure.
 struct Share {
@@ -187,30 +216,59 @@ public:
 private:
     std::vector<Candidate> candidatesIn(const Folder& folder,
                                         const std::vector<const ManifestSource*>& sources) {
-        Candidate own{.folder = folder, .isWanted = lastNameOf(folder) == wanted_};
+        std::vector<Candidate> files;
         std::map<Folder, std::vector<const ManifestSource*>> bySubfolder;
         for (const ManifestSource* source : sources)
             if (const Folder below = source->folder.lexically_relative(folder);
                 below.empty() || below == ".")
-                own.add(*source);
+                files
+                    .emplace_back(Candidate{.folder = source->path,
+                                            .isWanted = lastNameOf(source->path) == wanted_})
+                    .add(*source);
             else
                 bySubfolder[folder / *below.begin()].push_back(source);
 
-        std::vector<Candidate> candidates{std::move(own)};
+        std::vector<Candidate> candidates{chooseAmongFiles(folder, std::move(files))};
         for (const auto& [subfolder, inside] : bySubfolder)
             candidates.push_back(chooseIn(subfolder, inside));
         return candidates;
+    }
+
+    // A file that repeats one workload may well be a correction, and is applied with the others.
+    Candidate chooseAmongFiles(const Folder& folder, std::vector<Candidate> files) {
+        std::ranges::stable_sort(files, std::greater(), [](const Candidate& each) {
+            return std::pair(each.isWanted, each.workloads.size());
+        });
+
+        Candidate own{.folder = folder, .isWanted = lastNameOf(folder) == wanted_};
+        std::vector<const Candidate*> large;
+        for (const Candidate& file : files) {
+            const auto same = std::ranges::find_if(large, [&](const Candidate* other) {
+                return file.workloads.size() > 1 && file.workloadsInCommonWith(*other) > 1;
+            });
+            if (same != large.end()) {
+                leaveOut(file.folder, (*same)->folder);
+                continue;
+            }
+
+            if (file.workloads.size() > 1) large.push_back(&file);
+            own.add(*file.sources.front());
+            own.isWanted = own.isWanted || file.isWanted;
+        }
+        return own;
     }
 
     // A sample with one workload must not take the place of a whole chart.
     static void rank(std::vector<Candidate>& candidates, const Folder& parent) {
         std::size_t most = 0;
         for (const Candidate& each : candidates) most = std::max(most, each.workloads.size());
+        for (Candidate& each : candidates) markFragment(each, candidates);
 
         std::ranges::stable_sort(candidates, std::greater(), [&](const Candidate& each) {
             const std::size_t size = each.workloads.size();
-            return std::tuple(each.isWanted, 2 * size >= most, !each.isBuilt, each.folder == parent,
-                              each.folder.filename() == "base", size);
+            return std::tuple(each.isWanted, 2 * size >= most, !each.isFragment, !each.isBuilt,
+                              each.folder == parent, each.folder.filename() == "base", size,
+                              each.deployments());
         });
     }
 
@@ -265,10 +323,20 @@ std::vector<Variants> chooseVariants(const Folder& root, const std::string& want
 
     // Of two objects with one name the later counts, so the order of the files stays.
     std::vector<ManifestSource> kept;
+    std::vector<Folder> droppedFiles;
     for (ManifestSource& source : sources)
-        if (base::isAmong(&source, chosen.sources)) kept.push_back(std::move(source));
+        if (base::isAmong(&source, chosen.sources))
+            kept.push_back(std::move(source));
+        else if (!source.isBuilt)
+            droppedFiles.push_back(source.path);
     sources = std::move(kept);
-    return chooser.choices();
+
+    // The choice among the files of a folder that is left out is of no interest.
+    std::vector<Variants> choices = chooser.choices();
+    std::erase_if(choices, [&](const Variants& choice) {
+        return base::isAmong(choice.chosen, droppedFiles);
+    });
+    return choices;
 }
 
 } // namespace maqueta::app

@@ -13,9 +13,11 @@ struct ManifestSource {
     std::filesystem::path folder; // That of a file, or the one that was built.
     std::vector<manifest::ManifestObject> objects;
     bool isBuilt = false;
+    std::filesystem::path path; // The file, or the folder that was built.
 };
 
-// Folders side by side that define the same workload, or put different ones behind one Service.
+// Folders side by side that define the same workload, or put different ones behind one Service. Or
+// files side by side that define two of the same workloads.
 struct Variants {
     std::filesystem::path chosen;
     std::vector<std::filesystem::path> others;
@@ -23,9 +25,9 @@ struct Variants {
 };
 
 // Removes the sources of the variants that are not chosen, and returns each such choice. A folder
-// whose name is `wanted` is chosen first. Then come plain files, those above subfolders, a base,
-// and the most workloads. Of several large applications that never call one another, only one
-// stays.
+// whose name is `wanted` is chosen first. Then come whole ones, plain files, those above
+// subfolders, a base, and the most workloads. Of several large applications that never call one
+// another, only one stays.
 std::vector<Variants> chooseVariants(const std::filesystem::path& root, const std::string& wanted,
                                      std::vector<ManifestSource>& sources);
 

@@ -84,7 +84,9 @@ std::vector<std::string> assumeWhatIsLacking(HeadlessPlan& plan) {
     for (const auto& [id, keys] : needsOf(plan.toDraw))
         plan.toDraw.emplace(plan.toDraw.begin())->json = emptyObjectOf(id, keys);
 
-    HeadlessPlan trial{.document = plan.document, .configuration = plan.configuration};
+    HeadlessPlan trial;
+    trial.document = plan.document;
+    trial.configuration = plan.configuration;
     history::History history = beginHistory(trial).value();
     trial.review =
         reviewInOwnOrder(plan.toDraw, history.world().storeRoot(), plan.document.settings.version);

@@ -18,6 +18,7 @@
 #include "document/own_text.h"
 #include "picture/picture.h"
 #include "views/canvas/hues.h"
+#include "views/export/figure/figure_words.h"
 #include "views/export/figure/live_figure_layout.h"
 #include "views/export/figure/unused_corrections.h"
 #include "views/export/picture_export.h"
@@ -200,6 +201,8 @@ int writeExport(const views::ExportSource& source, ExportWish& wish, Player* pla
         return complain(there.error(), workFailed);
     if (wish.options.figure) wish.options.figure->boards = std::make_shared<diagram::BoardCache>();
     views::fixLiveFigure(source.frame, wish.options);
+    if (wish.options.liveFigure && wish.film.title.isEmpty())
+        wish.film.title = views::figureTitle(source.frame, *wish.options.liveFigure);
 
     const views::ExportOutcome outcome =
         wish.plays() ? exportPlayed(*player, source, wish)

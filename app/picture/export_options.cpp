@@ -310,8 +310,11 @@ base::Result<ExportWish> exportWish(const Arguments& arguments) {
     wish.format = info->format;
 
     // Slides take the options of an animation.
+    const bool isSlides = wish.format == views::PictureFormat::Pdf &&
+                          arguments.value("--subject") != "storyboard" &&
+                          !firstGiven(arguments, {"--page", "--split", "--at"});
     const bool tellsLoss =
-        wish.lose && !arguments.has("--film") && info->nature == views::Nature::Film;
+        wish.lose && !arguments.has("--film") && (info->nature == views::Nature::Film || isSlides);
     wish.film.wholeStory = tellsLoss || arguments.value("--film") == "story";
     views::FormatInfo slides = *info;
     slides.nature = views::Nature::Film;

@@ -22,7 +22,7 @@ constexpr sim::Duration stride = sim::seconds(10);
 constexpr sim::Duration longestSearch = sim::minutes(120); // of a cluster in which nothing happens
 
 constexpr sim::Duration beforeAction = sim::seconds(1);
-constexpr double calmMs = 1500, conclusionMs = 4000;
+constexpr double paceMs = 250, calmMs = 1500, conclusionMs = 4000;
 constexpr sim::Duration longestToConclusion = sim::minutes(30);
 
 // Returns the movie time at which the animation begins.
@@ -57,6 +57,39 @@ base::Status checkStory(const Moment& moment) {
 
 bool isConcluded(const views::Frame& frame) {
     return frame.caption.outcome.value_or(story::Outcome::Open) != story::Outcome::Open;
+}
+
+// Returns the movie time of each `paceMs` of the film. Once its caption has been read, a story
+// hurries through a wait that playback would show at about its true pace.
+std::vector<double> pacedTimes(Player& player, const FilmOptions& film, double begin, double end) {
+    constexpr double toReadMs = 4000, hurry = 10;
+    std::vector<double> times{begin};
+    views::Caption said;
+    double saidForMs = 0;
+    while (times.back() < end) {
+        bool hurries = false;
+        if (film.wholeStory) {
+            player.scrub(times.back());
+            const views::Caption now = player.moment()->frame.caption;
+            saidForMs = std::exchange(said, now) == now ? saidForMs + paceMs : 0;
+
+            const sim::Time at = player.displayed().at;
+            player.scrub(times.back() + paceMs);
+            const sim::Duration passes = player.displayed().at - at;
+            hurries =
+                saidForMs > toReadMs && passes > sim::milliseconds(50) && passes < sim::seconds(1);
+        }
+        times.push_back(times.back() + paceMs * (hurries ? hurry : 1));
+    }
+    return times;
+}
+
+double movieTimeAt(const std::vector<double>& times, double filmMs) {
+    const double place = std::max(0.0, filmMs / paceMs);
+    const auto before = std::size_t(place);
+    if (before + 1 >= times.size())
+        return times.back() + filmMs - paceMs * double(times.size() - 1);
+    return std::lerp(times[before], times[before + 1], place - double(before));
 }
 
 } // namespace
@@ -153,7 +186,9 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     };
     const double begin = player.displayed().movie;
     const double end = filmEnd(player, film), hold = holdBeforeAction(player);
-    const double wholeMs = end - begin + (film.wholeStory ? hold + conclusionMs : 0);
+    const std::vector<double> times = pacedTimes(player, film, begin, end);
+    const double wholeMs =
+        film.wholeStory ? hold + paceMs * double(times.size() - 1) + conclusionMs : end - begin;
     const double frameMs = std::max(1000.0, wholeMs / FilmOptions::longest) / film.framesPerSecond;
 
     player.moments().setSubject(wanted.subject);
@@ -169,9 +204,10 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     const int frames = std::max(1, int(std::lround(wholeMs / frameMs)));
     for (int i = 0; i < frames; ++i) {
         if (progress && !progress(double(i) / frames)) return {Kind::Cancelled};
-        player.scrub(std::clamp(begin + i * frameMs - hold, begin, end));
+        const double movie = movieTimeAt(times, i * frameMs - hold);
+        player.scrub(std::min(movie, end));
         views::Frame frame = player.moment()->frame;
-        frame.settled = begin + i * frameMs - hold > end;
+        frame.settled = movie > end;
         frame.isOfVideo = format != views::PictureFormat::Gif;
         if (options.size.isEmpty()) options.size = views::sizeOf(frame, options);
         if (!writer)

@@ -231,7 +231,8 @@ void assumeWhatLostFiles(cluster::SavedMachine& machine, cluster::SavedState& st
     }
 }
 
-// Machines had no disk of their own size, no unit for the kubelet, and empty kubeconfigs.
+// Machines had no disk of their own size, no unit for the kubelet, and empty kubeconfigs. Nothing
+// read the certificates, so some were not there.
 void addKubeletFiles(cluster::SavedState& state) {
     std::string server;
     for (const cluster::Role role : {cluster::Role::LoadBalancer, cluster::Role::ControlPlane})
@@ -246,6 +247,10 @@ void addKubeletFiles(cluster::SavedState& state) {
 
         shell::Tree& files = state.volumes.write(volume);
         files.setDiskBytes(machine.spec.diskBytes);
+        if (machine.spec.role == cluster::Role::ControlPlane ||
+            machine.spec.role == cluster::Role::Etcd)
+            node::addCertificates(files);
+
         const shell::Tree before = files;
         node::resetKubeletFiles(files, {machine.spec.name, server});
         for (const auto& [path, file] : before.files()) {

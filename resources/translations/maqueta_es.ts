@@ -1501,6 +1501,14 @@
         <source>shared volume</source>
         <translation>volumen compartido</translation>
     </message>
+    <message>
+        <source>Arranging the diagram…</source>
+        <translation>Organizando el diagrama…</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>nuevo</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>
@@ -7310,6 +7318,10 @@
     <message>
         <source>There is no chart “%1” here, and this terminal has no repositories. Bring it in with File &gt; Copy in, or use the Real shell.</source>
         <translation>Aquí no hay ningún chart «%1», y esta terminal no tiene repositorios. Tráelo con Archivo &gt; Traer, o usa el shell real.</translation>
+    </message>
+    <message>
+        <source>helm cannot use the path “%1” in this terminal. Give the file a plainer name.</source>
+        <translation>helm no puede usar la ruta «%1» en esta terminal. Dale al archivo un nombre más sencillo.</translation>
     </message>
 </context>
 <context>
@@ -13564,10 +13576,6 @@
         <translation>no existe la variante {name}; existen {known}</translation>
     </message>
     <message>
-        <source>this variant is drawn. These folders define its workloads too, and are left out: {others} (--variant NAME takes one of them)</source>
-        <translation>se dibuja esta variante. Estas carpetas también definen sus cargas, y se omiten: {others} (--variant NOMBRE elige una de ellas)</translation>
-    </message>
-    <message>
         <source>Sentence {value} points at &quot;{text}&quot;, which its picture does not mark.</source>
         <translation>La frase {value} señala &quot;{text}&quot;, y su imagen no lo marca.</translation>
     </message>
@@ -13630,6 +13638,14 @@
     <message>
         <source>this application is drawn. These folders hold others, and are left out: {others} (--variant NAME takes one of them)</source>
         <translation>se dibuja esta aplicación. Estas carpetas contienen otras, y se omiten: {others} (--variant NOMBRE toma una de ellas)</translation>
+    </message>
+    <message>
+        <source>skipped with one more file, because they hold no manifest</source>
+        <translation>se omite junto con otro archivo, porque no contienen ningún manifiesto</translation>
+    </message>
+    <message>
+        <source>this variant is drawn. These define its workloads too, and are left out: {others} (--variant NAME takes one of them)</source>
+        <translation>se dibuja esta variante. Estas otras también definen sus cargas, y se omiten: {others} (--variant NOMBRE elige una de ellas)</translation>
     </message>
 </context>
 <context>
@@ -31521,13 +31537,6 @@ GPL-3.0-or-later</translation>
     <message>
         <source>From Kubernetes 1.33 on, right-click the pod and choose Resize… to keep it.</source>
         <translation>Desde Kubernetes 1.33, haz clic derecho en el pod y elige Redimensionar… para conservarlo.</translation>
-    </message>
-</context>
-<context>
-    <name>std</name>
-    <message>
-        <source>helm cannot use the path “%1” in this terminal. Give the file a plainer name.</source>
-        <translation>helm no puede usar la ruta «%1» en esta terminal. Dale al archivo un nombre más sencillo.</translation>
     </message>
 </context>
 </TS>

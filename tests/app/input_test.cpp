@@ -191,8 +191,8 @@ private Q_SLOTS:
         write("mix/values.yaml", "kind: DaemonSet\nimage: x\n");
         write("mix/play.yaml", "- hosts: all\n");
         const QString yaml = deployed("--apply mix");
-        QVERIFY2(yaml.count("skipped") == 2 && yaml.contains("test hooks") &&
-                     yaml.count("kind: Pod") == 1,
+        QVERIFY2(yaml.count("skipped") == 1 && yaml.contains("with one more file") &&
+                     yaml.contains("test hooks") && yaml.count("kind: Pod") == 1,
                  qPrintable(yaml));
         QVERIFY(run("mix").out.contains("2 Running"));
         QCOMPARE(run("mix/values.yaml").status, 1);

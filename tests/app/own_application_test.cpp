@@ -134,6 +134,48 @@ private Q_SLOTS:
         QVERIFY(!read("c.json").contains("banka") && read("c.json").contains("chessa"));
     }
 
+    void aWholeVariantWinsAndFilesAreVariantsToo() {
+        const QByteArray asks =
+            "env: [{name: A_URL, value: 'http://ant'}, {name: B_URL, value: 'http://bee'}],";
+        const QByteArray whole = workload("web", {}, asks) + workload("ant") + workload("bee");
+        writeIn("farm/training/more.yaml", workload("web", {}, asks) + workload("coach"));
+        writeIn("farm/zz/large.yaml", whole + workload("cow"));
+        writeIn("farm/zz/small.yaml", whole + workload("duck").replace("Deployment", "Nothing"));
+
+        const QString said = draw("--apply farm --no-state --to f.json").errors;
+        QVERIFY2(said.contains("left out: small.yaml") && said.contains("training"),
+                 qPrintable(said));
+        QVERIFY(read("f.json").contains("cow") && !read("f.json").contains("coach") &&
+                !read("f.json").contains("duck"));
+    }
+
+    void aComposeFileAndAnIssuerGiveNoFalseCall() {
+        writeIn("inn/all.yaml", workload("desk") + workload("bar") + workload("keys"));
+        writeIn(
+            "inn/desk/compose.yaml",
+            "services:\n  bar:\n    image: bar\n    environment:\n      - KEYS=http://keys:80\n");
+        writeIn("inn/desk/.env", "JWT_ISSUER=http://keys:80\n");
+
+        draw("--apply inn --no-state --to inn.json");
+        QCOMPARE(callsIn("inn.json"), "bar>keys?@desk/compose.yaml:5");
+    }
+
+    void manyIngressesAreOneWayIn() {
+        QByteArray all;
+        for (const QByteArray name : {"ant", "bee", "cow", "dog"})
+            all +=
+                workload(name) +
+                "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: " + name +
+                "}, spec: {rules: [{host: " + name +
+                ".farm, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: " +
+                name + ", port: {number: 80}}}}]}}]}}\n";
+        write("doors.yaml", all);
+
+        draw("--apply doors.yaml --no-state --to doors.svg");
+        QCOMPARE(read("doors.svg").count(">Ingress<"), 1);
+        QVERIFY(read("doors.svg").contains("*.farm") && !read("doors.svg").contains("dog.farm"));
+    }
+
     void everyExportAdaptsAndNoneIsEmpty() {
         write("old.yaml", workload("web").replace("apps/v1", "extensions/v1beta1"));
         for (const char* rest : {"--subject workloads --to a.svg", "--to a.yaml",

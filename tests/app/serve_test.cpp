@@ -323,14 +323,14 @@ private Q_SLOTS:
             return type("get deploy,svc,cm,secret,sa,ingress,pdb,offer -o name")
                 .out.count("/shop\n");
         };
-        QCOMPARE(after({"install", "shop", chart}), "shop:v1 v1 v1");
+        QCOMPARE(after({"install", "shop", chart}), "example/shop:v1 v1 v1");
         QCOMPARE(objects(), 8);
-        QCOMPARE(after({"upgrade", "shop", chart, "--set", "version=v2"}), "shop:v2 v2 v2");
-        QCOMPARE(after({"rollback", "shop", "1"}), "shop:v1 v1 v1");
+        QCOMPARE(after({"upgrade", "shop", chart, "--set", "version=v2"}), "example/shop:v2 v2 v2");
+        QCOMPARE(after({"rollback", "shop", "1"}), "example/shop:v1 v1 v1");
         QCOMPARE(call(helm, {"uninstall", "shop"}).status, 0);
         QCOMPARE(objects(), 0);
         // The definition of crds/ has stayed, and is applied again.
-        QCOMPARE(after({"install", "shop", chart}), "shop:v1 v1 v1");
+        QCOMPARE(after({"install", "shop", chart}), "example/shop:v1 v1 v1");
     }
 
     void aLibrarysInformerHearsOfEveryPatch() {

@@ -58,9 +58,11 @@ class FigureGraphTest : public QObject {
         return application::figureGraph(graph, detail, true,
                                         document::readSideFile(side, "side.yaml").value());
     }
-    static diagram::Board page(const Graph& graph, Detail detail = Detail::Normal) {
+    static diagram::Board page(const Graph& graph, Detail detail = Detail::Normal,
+                               double height = 0) {
         diagram::LayoutOptions options;
         options.pageWidth = 732;
+        options.pageHeight = height;
         options.detail = detail;
         return diagram::boardOf(nullptr, options, std::make_shared<const Graph>(graph));
     }
@@ -276,7 +278,9 @@ private Q_SLOTS:
             figure(yaml + object("networking.k8s.io/v1", "Ingress", "in",
                                  "spec: {rules: [{http: {paths: [" + paths + "]}}]}"));
         for (const Detail detail : {Detail::Overview, Detail::Normal}) {
-            const diagram::Board board = page(graph, detail);
+            QCOMPARE(page(graph, detail).connectors.size(), 12U);
+
+            const diagram::Board board = page(graph, detail, 100); // They do not fit.
             QCOMPARE(board.connectors.size(), 4U); // One is the visitors', and one mail's.
             QVERIFY(base::findBy(board.elements, &diagram::Element::detail, "called by 8 parts"));
         }

@@ -178,7 +178,7 @@ private Q_SLOTS:
         row("/exercise/goals/0/needs", "1", "goals 1: needs must lie between 0 and 0");
         row("/exercise/rules/0/expect/for", R"("3s")", "a rule holds all the time");
         row("/stage/topology", "[7]", "machine 1");
-        row("/format", "3", "open it with a newer Maqueta");
+        row("/format", "4", "open it with a newer Maqueta");
     }
     void theCheckFindsWhatIsWrongWithAnExercise() {
         QFETCH(QString, place);

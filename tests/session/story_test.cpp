@@ -217,7 +217,8 @@ private Q_SLOTS:
                 object["spec"]["template"]["spec"]["containers"][0]["image"] = "nginx:nope";
             act(player, cluster::ApplyObjects{.objects = {object}, .title = name});
         }
-        begins(concluded(player, 100), "a3 runs 1 of 1 pod. a1 runs 0 of 1 pod.");
+        begins(concluded(player, 100),
+               "a3 runs 1 of 1 pod. The model only assumes that a3:v1 works. a1 runs 0 of 1 pod.");
         QCOMPARE(player.moment()->conclusion.outcome, story::Outcome::Partly);
     }
 

@@ -105,6 +105,17 @@ class FigureTest : public QObject {
     const QString shop_ = figureUnit("shop", "web", "recommendationservice:80") +
                           figureUnit("shop", "recommendationservice");
 
+    // Lines are counted where a page is too small for them, and in a figure that was saved so.
+    static DrawnFigure withCounts(const QString& yaml) {
+        const views::Frame frame = frameOfManifests(yaml);
+        views::FigureOptions figure;
+        const auto first = std::ranges::find_if(frame.application->nodes, [](const auto& node) {
+            return node.id.kind == "Deployment";
+        });
+        figure.sideFile.layout.boxes[first->id.text()] = {0, 0, 140, 50};
+        return {frame, cluster::Subject::Application, figure};
+    }
+
 private Q_SLOTS:
     void eachPageHasItsSizeAndCanBeRead() {
         const views::Frame frame = frameOfManifests(shop_ + figureChain("shop", 5));
@@ -384,7 +395,7 @@ private Q_SLOTS:
                            figureUnit("shop", "opensearch");
             for (int i = 0; i < senders; ++i)
                 yaml += figureUnit("shop", QStringLiteral("sender%1").arg(i), "jaeger:80");
-            return DrawnFigure(frameOfManifests(yaml), cluster::Subject::Application);
+            return withCounts(yaml);
         };
         const DrawnFigure few = with(3), many = with(6);
         QCOMPARE(few.flaws() + many.flaws(), QString());
@@ -398,7 +409,7 @@ private Q_SLOTS:
         for (const char* ns : {"prod", "test"})
             for (const char* name : {"cart", "orders", "web"})
                 yaml += figureUnit(ns, name, "cache.prod:80");
-        const DrawnFigure figure(frameOfManifests(yaml), cluster::Subject::Application);
+        const DrawnFigure figure = withCounts(yaml);
         QCOMPARE(figure.flaws(), QString());
         QVERIFY(figure.says("called by 6 parts"));
     }
@@ -408,7 +419,7 @@ private Q_SLOTS:
                        figureUnit("ops", "prometheus", "web.shop:80");
         for (const char* name : {"ads", "cart", "mail", "pay", "tax", "web"})
             yaml += figureUnit("shop", name, "jaeger.ops:80");
-        const DrawnFigure figure(frameOfManifests(yaml), cluster::Subject::Application);
+        const DrawnFigure figure = withCounts(yaml);
         QVERIFY(figure.says("called by 6 parts") && figure.says("calls 1 part"));
     }
 
@@ -432,10 +443,13 @@ private Q_SLOTS:
         QVERIFY(!with("NodePort").contains("Visitors")); // That port is for its administrators.
     }
 
-    void eachArrowheadHasItsPort() {
-        const DrawnFigure figure(frameOfManifests(figureChain("shop", 8)),
-                                 cluster::Subject::Application);
-        QCOMPARE(figure.texts.count(":80"), 7);
+    void eachArrowheadHasItsPortUnlessManyShareIt() {
+        const auto chainOf = [](int parts) {
+            return DrawnFigure(frameOfManifests(figureChain("shop", parts)),
+                               cluster::Subject::Application);
+        };
+        QCOMPARE(chainOf(4).texts.count(":80"), 3);
+        QVERIFY(!chainOf(8).texts.contains(":80") && chainOf(8).says("The usual port is 80."));
     }
 
     void aStoryboardKeepsItsPlacesAndTakesItsTimesFromTheModel() {

@@ -41,6 +41,10 @@ class ExportBoxTest : public QObject {
         qWarning("there is no field %s", name);
         return nullptr;
     }
+    QLineEdit* titleField() const {
+        return box()->findChild<app::ExportFields*>()->findChild<QLineEdit*>(
+            {}, Qt::FindDirectChildrenOnly);
+    }
     QCheckBox* mark(const char* name) const {
         for (auto* c : box()->findChildren<QCheckBox*>())
             if (c->text() == QLatin1String(name)) return c;
@@ -291,8 +295,7 @@ private Q_SLOTS:
 
         QVERIFY(returnsBeforeTheLayout());
         QTRY_VERIFY_WITH_TIMEOUT(!drawn.isEmpty(), waitMs);
-        QTest::keyClicks(box()->findChild<QLineEdit*>(QString(), Qt::FindDirectChildrenOnly),
-                         "A title");
+        QTest::keyClicks(titleField(), "A title");
         QVERIFY(box()->options().figure->title.endsWith("A title"));
         QVERIFY(!returnsBeforeTheLayout());
 
@@ -371,7 +374,7 @@ private Q_SLOTS:
         }
 
         // The letters of a title are one step.
-        auto* title = box()->findChild<QLineEdit*>({}, Qt::FindDirectChildrenOnly);
+        auto* title = titleField();
         const std::string foundTitle = inDocument().title;
         QTest::keyClicks(title, " for the class");
         QTRY_VERIFY_WITH_TIMEOUT(inDocument().title.ends_with("class"), waitMs);

@@ -183,16 +183,15 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
 
     if (firstInList_.contains(options.subject))
         options.firstInList = firstInList_.at(options.subject);
-    options.wider *= wider();
+
     if (!room_.empty()) options.room = room();
     if (!options.local) options.local = modelText;
-    if (!options.hueOf && options.pageWidth == 0)
-        options.hueOf = std::bind_front(&CanvasScene::hueOf, this);
+    if (!options.hueOf && options.pageWidth == 0) options.hueOf = std::bind_front(hueIn, frame_);
     options.order = runOrderOf(frame_);
     if (!options.hueOf) options.order.cast = nullptr; // Without colours, a page sorts by name.
     if (frame_.story && !frame_.story->isSetUp) options.storyBegin = frame_.story->action->at;
     if (options.subject != cluster::Subject::Application || options.pageWidth > 0) return options;
-    options.larger = boardZoom_.larger();
+
     if (marks_.selected.isEmpty()) return options;
     const ObjectReference& selected = marks_.selected.first().object;
     const cluster::PodPicture* pod =
@@ -222,14 +221,27 @@ void CanvasScene::relayout() {
     learnNames();
     newcomer_ = {};
     const bool ofApplication = frame_.options().subject == cluster::Subject::Application;
-    if (ofApplication != (board() != nullptr)) boardZoom_.resetWidth();
+    if (ofApplication != (board() != nullptr)) boardZoom_.reset();
     if (ofApplication)
-        layOutBoard();
+        boardZoom_.layOut();
     else if (const auto role = arriving(marks_.dragged))
         makeRoomFor(*role);
     else
         layout_ = diagram::layoutOf(picture(), layoutOptions(), frame_.application);
     if (!ofApplication && look_.px(diagram::smallWords) != layout_.fit.words) placePods();
+    followLayout();
+}
+
+void CanvasScene::showArrivedBoard(bool isFitted) {
+    const QRectF before = sceneRect();
+    followLayout();
+    takePose();
+    if (isFitted) Q_EMIT boardFitted();
+    Q_EMIT boardArrived(!isFitted && sceneRect() != before);
+}
+
+void CanvasScene::followLayout() {
+    if (board()) lightSelection();
     zones_.clear();
     for (const cluster::MachinePicture& m : picture().machines)
         if (!m.spec.zone.empty() && !base::isAmong(m.spec.zone, zones_))
@@ -249,6 +261,8 @@ void CanvasScene::placePods() {
 void CanvasScene::bringIntoLine() {
     update();
     remakeItems();
+    if (isArranging()) return; // What is selected may be on the board that is coming.
+
     const auto gone = [&](const Part& part) {
         // A pod may have given way to a number, or to a tile.
         if ((layout_.fleet || !layout_.as<diagram::ControlPlaneLayout>()) &&
@@ -372,11 +386,8 @@ const application::Remedy* CanvasScene::remedyAt(QPointF at) const {
     return nullptr;
 }
 
-void CanvasScene::layOutBoard() {
-    const diagram::LayoutOptions options = layoutOptions();
+void CanvasScene::lightSelection() {
     followedSelection_ = marks_.selected;
-    layout_ = diagram::layoutAround(
-        diagram::boardOf(&picture(), options, frame_.application, board()), picture(), options);
     lit_.clear();
     using application::EdgeType;
     for (const Part& part : std::as_const(marks_.selected)) {

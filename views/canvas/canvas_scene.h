@@ -56,6 +56,7 @@ public:
     const diagram::Layout& layout() const { return layout_; }
     // Returns null unless the subject is Application.
     const diagram::Board* board() const;
+    bool isArranging() const { return boardZoom_.isArranging(); } // A newer board is coming.
     // The view shows this part of the scene. The line of workers stays at its foot.
     void setSeen(const QRectF& seen);
     const QRectF& seen() const { return seen_; }
@@ -151,6 +152,11 @@ public:
     Placer& placer() const { return placer_; }
     void drawBackground(QPainter* painter, const QRectF& rect) override;
 
+Q_SIGNALS:
+    // These tell of a board that was laid out in the background.
+    void boardFitted();
+    void boardArrived(bool needsFit);
+
 protected:
     void drawForeground(QPainter* painter, const QRectF& rect) override;
 
@@ -161,7 +167,9 @@ private:
     // What a new picture means for the places that things have; `before` may be none.
     void follow(const cluster::Picture* before);
     void relayout();
-    void layOutBoard();
+    void showArrivedBoard(bool isFitted);
+    void followLayout();
+    void lightSelection();
     void placePods(); // and the bars of cards, for words as large as they are drawn
     void bringIntoLine();
     void takePose();

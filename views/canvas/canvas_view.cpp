@@ -41,6 +41,10 @@ CanvasView::CanvasView(QWidget* parent, bool editsObjects)
     connect(minimap_, &Minimap::wanted, this,
             [this](QPointF centre) { pan(viewport()->rect().center() - mapFromScene(centre)); });
     connect(this, &CanvasView::selectionChanged, scene_, &CanvasScene::followSelection);
+    connect(scene_, &CanvasScene::boardArrived, this, [this](bool needsFit) {
+        outgrown_ = outgrown_ || needsFit;
+        showFrame();
+    });
     setScene(scene_);
     shown_ = new ShownDrawing(*this, *scene_, std::bind_front(&CanvasView::drawGround, this));
     selector_ = new SelectTool(*this);

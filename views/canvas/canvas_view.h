@@ -42,6 +42,7 @@ struct Written;
 
 class CanvasView : public QGraphicsView {
     Q_OBJECT
+    Q_MOC_INCLUDE("views/editor/edit_answer.h")
 
 public:
     explicit CanvasView(QWidget* parent = nullptr);

@@ -229,11 +229,12 @@ void FilesPage::fill(QTreeWidgetItem& parent, const std::vector<FileRow>& rows) 
 }
 
 void FilesPage::dress(QTreeWidgetItem& item, const FileRow& row) const {
-    using Change = FileRow::Change;
-    const QString change = row.change == Change::Written   ? tr("written here")
-                           : row.change == Change::Removed ? tr("removed here")
-                           : row.change == Change::Inside  ? tr("has changes")
-                                                           : QString();
+    using enum FileRow::Change;
+
+    const QString change = row.change == Written   ? tr("written here")
+                           : row.change == Removed ? tr("removed here")
+                           : row.change == Inside  ? tr("has changes")
+                                                   : QString();
     const QStringList texts{row.linksTo.isEmpty() ? row.name : row.name + " → " + row.linksTo,
                             row.source.isEmpty() ? change : row.source,
                             row.lasts,
@@ -254,12 +255,12 @@ void FilesPage::dress(QTreeWidgetItem& item, const FileRow& row) const {
     item.setTextAlignment(FileSize, Qt::AlignRight | Qt::AlignVCenter);
     item.setFont(FileMode, monoLetters());
     QFont letters;
-    letters.setWeight(row.change == Change::None ? QFont::Normal : QFont::DemiBold);
-    letters.setStrikeOut(row.change == Change::Removed);
+    letters.setWeight(row.change == None ? QFont::Normal : QFont::DemiBold);
+    letters.setStrikeOut(row.change == Removed);
     item.setFont(FileName, letters);
-    item.setIcon(FileName, fileIcon(row, panelColour(row.change != Change::None ? Tone::Leader
-                                                     : row.source.isEmpty()     ? Tone::InkSoft
-                                                                                : Tone::Ink)));
+    item.setIcon(FileName, fileIcon(row, panelColour(row.change != None     ? Tone::Leader
+                                                     : row.source.isEmpty() ? Tone::InkSoft
+                                                                            : Tone::Ink)));
 }
 
 void FilesPage::showEvent(QShowEvent* event) {

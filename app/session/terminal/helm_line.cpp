@@ -147,9 +147,9 @@ private:
 
     std::string pathOf(const std::string& path) {
         if (!isPortablePath(path))
-            refuse(
-                tr("helm cannot use the path “%1” in this terminal. Give the file a plainer name."),
-                path);
+            refuse(HelmConfiner::tr("helm cannot use the path “%1” in this terminal. Give the file "
+                                    "a plainer name."),
+                   path);
         line_.paths.insert(shell::absolutePath(workingDir_, path));
 
         std::string inside = pathBelowRoot(workingDir_, path);

@@ -186,7 +186,11 @@ ObjectId CallSearch::ownerOf(const std::string& path) const {
 void CallSearch::read(const std::string& path, std::string_view text) {
     const bool isManifest =
         base::contains(text, "apiVersion:") && base::contains(text, "\nmetadata:");
-    const FoundCall find{ownerOf(path), {}, path};
+    // A Compose file starts other programs too, in whichever folder it lies.
+    const bool isOfSeveral = text.starts_with("services:") || base::contains(text, "\nservices:");
+    const bool isCompose =
+        isOfSeveral && (base::contains(text, " image:") || base::contains(text, " build:"));
+    const FoundCall find{isCompose ? ObjectId() : ownerOf(path), {}, path};
     isManifest ? readCustomObjects(text, find) : readText(text, find);
 }
 
@@ -242,7 +246,8 @@ void CallSearch::readLine(std::string_view line, FoundCall find) {
                           after = lower.substr(end, reach);
         find.isAddress = isWrittenAsAddress(before, after);
         find.key = line.find_first_of("=:") < begin ? keyOfLine(line) : std::string();
-        if (find.isAddress || isGivenAsHost(before, after)) add(find);
+        if ((find.isAddress || isGivenAsHost(before, after)) && finding::mayNameServer(find.key))
+            add(find);
     }
 }
 

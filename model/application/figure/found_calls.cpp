@@ -51,7 +51,7 @@ std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls,
     for (const base::Json& json : calls) {
         const api::Located saved{json};
         FoundCall call{ids[saved.text("from")], ids[saved.text("to")], saved.text("file")};
-        if (const base::Json& line = saved.at("line").value; line.is_number_unsigned())
+        if (const base::Json& line = saved.at("line").value; line.is_number_integer())
             call.line = line.get<std::size_t>();
 
         for (const auto& [key, what] :

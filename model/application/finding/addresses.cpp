@@ -24,9 +24,10 @@ constexpr std::string_view serverWords[] = {
 constexpr std::string_view inwardWords[] = {"advertise", "advertised", "allowed",   "bind",
                                             "cors",      "listen",     "listener",  "listeners",
                                             "noproxy",   "origins",    "whitelist", "xmlns"};
-// A key that ends in one of these names something else that is written with a colon.
-constexpr std::string_view otherWords[] = {"image",    "images", "label", "labels", "password",
-                                           "selector", "tag",    "tags",  "user",   "version"};
+// A key that ends in one of these names something else that is written like an address.
+constexpr std::string_view otherWords[] = {"audience", "image",  "images",   "issuer",
+                                           "label",    "labels", "password", "selector",
+                                           "tag",      "tags",   "user",     "version"};
 // Anywhere in a key, as in DB_HOST_NAME or URL_ORDERS, these let a Service's name count.
 constexpr std::string_view hostWords[] = {"addr", "address",  "dsn", "endpoint",
                                           "host", "hostname", "uri", "url"};
@@ -268,6 +269,10 @@ private:
 };
 
 } // namespace
+
+bool mayNameServer(std::string_view key) {
+    return hintOf(key) != Hint::NoServer;
+}
 
 std::vector<Address> addressesIn(std::string_view text, std::string_view key, TextSort sort) {
     std::vector<Address> found;

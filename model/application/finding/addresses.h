@@ -39,4 +39,7 @@ std::vector<Address> addressesIn(std::string_view text, std::string_view key, Te
 // Returns 0 unless the text is a port number.
 std::int32_t portNumberOf(std::string_view text);
 
+// It is false for keys such as CORS_ORIGINS, whose addresses the program does not call.
+bool mayNameServer(std::string_view key);
+
 } // namespace maqueta::application::finding

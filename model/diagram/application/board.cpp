@@ -11,6 +11,15 @@
 namespace maqueta::diagram {
 namespace {
 
+void addRemark(Board& board, Point corner, double px, const std::string& text) {
+    const Label words{
+        {0, px + 2}, text, {.px = px, .weight = px > 14 ? 600 : 400, .soft = px <= 14}};
+    const Box box{corner.x, corner.y, labelWidth(words.text, words.style), px + 8};
+    board.elements.push_back(
+        {.form = Element::Form::Remark, .box = box, .name = words.text, .labels = {words}});
+    board.bounds = united(board.bounds, box);
+}
+
 // Puts the arranged pieces and lines on a board.
 class BoardFiller {
 public:
@@ -167,13 +176,7 @@ private:
     }
 
     void remark(Point corner, double px, const char* pattern) {
-        const Label words{{0, px + 2},
-                          survey_.say({pattern}),
-                          {.px = px, .weight = px > 14 ? 600 : 400, .soft = px <= 14}};
-        const Box box{corner.x, corner.y, labelWidth(words.text, words.style), px + 8};
-        board_.elements.push_back(
-            {.form = Element::Form::Remark, .box = box, .name = words.text, .labels = {words}});
-        board_.bounds = united(board_.bounds, box);
+        addRemark(board_, corner, px, survey_.say({pattern}));
     }
 
     void enlarge() {
@@ -209,6 +212,15 @@ private:
 };
 
 } // namespace
+
+Board waitingBoard(const LayoutOptions& options) {
+    Board board;
+    board.graph = std::make_shared<const application::Graph>();
+    const Survey survey(*board.graph, nullptr, options);
+    addRemark(board, {}, 18, survey.say({MAQUETA_TEXT("Board", "Arranging the diagram…")}));
+    board.whole = board.bounds;
+    return board;
+}
 
 Board boardOf(const cluster::Picture* picture, const LayoutOptions& options,
               std::shared_ptr<const application::Graph> graph, const Board* before) {

@@ -110,6 +110,7 @@ struct Element {
     // The name by which a note refers to an element without an id; see Anchor.
     std::string thing = {};
     bool isBadge = false;               // It says the state of the frame that was added last.
+    bool isOnTop = false;               // It covers the lines.
     std::vector<std::string> pods = {}; // What its hexagons say, in words: "×3", "web ×2".
 };
 
@@ -165,6 +166,8 @@ struct Board {
 // an overview, in which each group is one card.
 Board boardOf(const cluster::Picture* picture, const LayoutOptions& options,
               std::shared_ptr<const application::Graph> graph, const Board* before = nullptr);
+// Returns what a window shows while its first board is laid out.
+Board waitingBoard(const LayoutOptions& options);
 // Returns the layout that holds this board and the notes on it.
 Layout layoutAround(Board board, const cluster::Picture& picture, const LayoutOptions& options);
 

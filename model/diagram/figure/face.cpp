@@ -121,7 +121,8 @@ void Face::addFacts(Says says, const Survey& survey) {
 
     for (const std::string& fact : part_.facts)
         facts.push_back({{Item::Kind::Text, shortened(fact, figureSoft, longestFact)}});
-    if (says == Says::Images && !part_.image.empty() && !base::isAmong(part_.image, part_.facts))
+    if (says == Says::Images && !part_.image.empty() && part_.image != part_.name &&
+        !base::isAmong(part_.image, part_.facts))
         facts.insert(facts.begin() + (part_.broken ? 1 : 0), {{Item::Kind::Text, part_.image}});
 
     if (part_.bytes > 0) {

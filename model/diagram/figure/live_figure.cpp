@@ -118,12 +118,14 @@ private:
         if (lacking != unit.workloads.end()) {
             if (lacking->isDown() && lacking->id == body.id) body.mark = Element::Mark::Failed;
             const std::string owner = lacking->id == body.id ? "" : lacking->id.name + ": ";
-            addBadge(body.box, owner + sketch_.say(wordsOfLack(*lacking)), Element::Mark::Failed);
+            const std::string lack = sketch_.say(wordsOfLack(*lacking));
+            addBadge(body.box, {owner + lack, lack}, Element::Mark::Failed);
         } else if (moved != unit.workloads.end()) {
             body.mark = Element::Mark::Lead;
             addBadge(body.box,
-                     sketch_.say({MAQUETA_TEXT("Board", "new on {machine}"),
-                                  {{"machine", moved->newMachine}}}),
+                     {sketch_.say({MAQUETA_TEXT("Board", "new on {machine}"),
+                                   {{"machine", moved->newMachine}}}),
+                      "→ " + moved->newMachine, sketch_.say({MAQUETA_TEXT("Board", "new")})},
                      Element::Mark::Lead);
         } else if (!unit.workloads.front().exists) {
             body.mark = Element::Mark::Off;
@@ -136,19 +138,24 @@ private:
                 {{"n", std::to_string(health.serving)}, {"all", std::to_string(health.wanted)}}};
     }
 
-    // It lies on the lower edge, because arrowheads and their ports come from above.
-    void addBadge(Box host, const std::string& text, Element::Mark mark) {
-        constexpr double overhang = 6, widest = 150;
+    // It lies on the lower edge, because arrowheads and their ports come from above. It has
+    // the first text that fits, or the last.
+    void addBadge(Box host, const std::vector<std::string>& texts, Element::Mark mark) {
+        constexpr double overhang = 6;
         const Label::Style style =
             tinted(figureBold, mark == Element::Mark::Failed ? Tint::Failed : Tint::Lead);
-        const std::string shown = shortened(text, style, widest);
+        const std::string& shown =
+            *std::find_if(texts.begin(), texts.end() - 1, [&](const std::string& text) {
+                return labelWidth(text, style) <= host.w;
+            });
         const double width = labelWidth(shown, style) + 12;
         const double left =
             std::max(host.right() + overhang - width, options_.liveFigure->bounds.x);
 
-        sketch_.name(sketch_.box(Element::Form::Card, {left, host.bottom() - 4, width, stateBadge},
-                                 shown, mark),
-                     style);
+        const std::size_t badge = sketch_.box(
+            Element::Form::Card, {left, host.bottom() - 4, width, stateBadge}, shown, mark);
+        sketch_.name(badge, style);
+        sketch_[badge].isOnTop = true;
     }
 
     void markCall(Connector& line) const {

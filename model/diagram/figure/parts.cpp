@@ -307,14 +307,32 @@ private:
                 door.ports.insert(open);
     }
 
-    // Ingresses of the same hosts are one way in.
+    // A figure that was saved with a box for each keeps them.
+    bool hasTooManyIngresses() const {
+        constexpr std::size_t mostBoxes = 3;
+        const auto& side = survey_.options().sideFile;
+        std::map<std::string, std::set<std::vector<std::string>>> hostsByNamespace;
+        std::size_t most = 0, saved = 0;
+        for (const application::Node& node : graph_.nodes) {
+            if (node.id.kind != "Ingress" || !node.as<application::Router>()) continue;
+
+            auto& hosts = hostsByNamespace[node.id.ns];
+            if (!hosts.insert(node.as<application::Router>()->hosts).second) continue;
+            most = std::max(most, hosts.size());
+            if (side && side->layout.boxes.contains(application::entryIdOf(node.id).text()))
+                ++saved;
+        }
+        return most > mostBoxes && saved <= hostsByNamespace.size();
+    }
+
+    // Ingresses of the same hosts are one way in, and so are many of different hosts.
     void addRouter(const Plan& plan) {
         const application::Node& node = *plan.main;
         const auto& router = *node.as<application::Router>();
         auto same = std::ranges::find_if(out_.parts, [&](const FigurePart& part) {
             return node.id.kind == "Ingress" && part.name == "Ingress" &&
                    part.role == Role::Entry && part.group == plan.group &&
-                   part.node->as<application::Router>()->hosts == router.hosts;
+                   (joinsIngresses_ || part.node->as<application::Router>()->hosts == router.hosts);
         });
         if (same == out_.parts.end()) {
             const std::string more =
@@ -331,11 +349,44 @@ private:
             same->services.push_back(&node);
             if (router.hosts.empty())
                 same->facts = {survey_.say({MAQUETA_TEXT("Board", "every host")})};
+            else if (joinsIngresses_)
+                same->facts = {hostsText(*same)};
             home_[plan.key] = std::size_t(same - out_.parts.begin());
         }
         if (node.id.kind == "Ingress") same->ports.insert(router.tls ? 443 : 80);
         for (const application::RouterLine& listener : router.lines)
             if (node.id.kind == "Gateway") same->ports.insert(listener.port);
+    }
+
+    // Returns ".shop.example" if the hosts of joined Ingresses differ only before that.
+    std::string sharedDomain() const {
+        std::set<std::string> domains;
+        for (const application::Node& node : graph_.nodes)
+            if (node.id.kind == "Ingress" && node.as<application::Router>())
+                for (const std::string& host : node.as<application::Router>()->hosts)
+                    domains.insert(host.substr(std::min(host.find('.'), host.size())));
+        return joinsIngresses_ && domains.size() == 1 ? *domains.begin() : "";
+    }
+
+    std::string hostAndPathOf(const application::Router& router,
+                              const application::RouterLine& line) const {
+        const std::string path = beginningOf(line.path);
+        const bool goesWithoutSaying = !domain_.empty() && line.host == line.service + domain_;
+        if (goesWithoutSaying) return path == "/" ? "" : path;
+
+        return (router.hosts.size() > 1 || joinsIngresses_ ? line.host : "") + path;
+    }
+
+    // Returns "*.shop.example" or "shop.example +7".
+    std::string hostsText(const FigurePart& entry) const {
+        if (!domain_.empty()) return '*' + domain_;
+
+        const std::vector<std::string>& first = entry.node->as<application::Router>()->hosts;
+        std::set<std::string> hosts(first.begin(), first.end());
+        for (const application::Node* other : entry.services)
+            for (const std::string& host : other->as<application::Router>()->hosts)
+                hosts.insert(host);
+        return *hosts.begin() + (hosts.size() > 1 ? " +" + std::to_string(hosts.size() - 1) : "");
     }
 
     void addMissing(const Plan& plan) {
@@ -373,8 +424,8 @@ private:
         const auto* router = graph_.find(from)->as<application::Router>();
         if (!router) return;
         for (const application::RouterLine& line : router->lines) {
-            std::string path = (router->hosts.size() > 1 ? line.host : "") +
-                               beginningOf(line.path) + (line.when.empty() ? "" : ' ' + line.when);
+            std::string path =
+                hostAndPathOf(*router, line) + (line.when.empty() ? "" : ' ' + line.when);
             if (line.percent) path += ' ' + std::to_string(*line.percent) + " %";
             if (application::serviceOf(line) == service && !path.empty() &&
                 !base::isAmong(path, call.paths))
@@ -470,6 +521,8 @@ private:
 
     const Survey& survey_;
     const application::Graph& graph_;
+    const bool joinsIngresses_ = hasTooManyIngresses();
+    const std::string domain_ = sharedDomain();
     std::map<std::string, std::size_t> home_; // The part of each key, and of each id's text.
     std::optional<std::size_t> apiServer_;    // Index of its part.
     FigureParts out_;

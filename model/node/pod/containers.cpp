@@ -158,7 +158,8 @@ bool Kubelet::crashBackoff(PodState& p, std::size_t index, Work& s) {
     if (!r || r->sandboxAttempt != record->sandboxAttempt || !r->current.ended(s.now)) return false;
     const sim::Time endedAt = r->current.endsAt;
     Trouble& trouble = p.containers[index].trouble.write();
-    if (r->image != c.image) {
+    // It has ended only so that its image is pulled again, and that is what fails.
+    if (r->image != c.image || options_->images.find(c.image).flaw == Flaw::Missing) {
         trouble.crashBackoff = {};
         return false;
     }
@@ -292,8 +293,7 @@ void Kubelet::pulled(PodState& p, const PullJob& job, Work& s) {
 void Kubelet::pullFailed(PodState& p, const PullJob& job, Work& s) {
     const api::Container& c = containerAt(*p.object().spec, job.container);
     std::string doubt = options_->images.doubtOf(job.image);
-    if (options_->images.isOnNodes(job.image))
-        doubt = "The node has it, but imagePullPolicy is Always";
+    if (options_->images.isOnNodes(job.image)) doubt = alwaysIgnoresImageOnNode;
     const std::string message =
         pullError(job.image, !doubt.empty() && !images::unofficialNameIn(job.image).empty()) +
         (doubt.empty() ? "" : ". [model] " + doubt);

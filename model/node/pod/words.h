@@ -18,4 +18,8 @@ std::string goQuoted(const std::string& text);
 // "docker.io/library/nginx:1.27" of "nginx:1.27", as containerd names it.
 std::string fullImageName(std::string_view image);
 
+// The model adds it to the error of a failed pull, and the picture looks for it there.
+inline constexpr const char* alwaysIgnoresImageOnNode =
+    "The node has it, but imagePullPolicy is Always";
+
 } // namespace maqueta::node

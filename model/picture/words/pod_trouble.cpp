@@ -9,6 +9,7 @@
 #include "images/catalogue.h"
 #include "node/images.h"
 #include "node/pod/needs.h"
+#include "node/pod/words.h"
 #include "node/runtime.h"
 #include "picture/words/pod_refusal.h"
 #include "scheduler/framework/registry.h"
@@ -407,7 +408,7 @@ Trouble plainFailure(const PodEvidence& evidence, const api::Pod& pod,
     if (state.reason == "PostStartHookError")
         return troubleFor(Cause::Other, MAQUETA_TEXT("Trouble", "its postStart hook fails"));
     if (state.reason != "ErrImagePull" && state.reason != "ImagePullBackOff") return cannotStart();
-    if (base::contains(state.message, "imagePullPolicy is Always"))
+    if (base::contains(state.message, node::alwaysIgnoresImageOnNode))
         return troubleFor(
             Cause::ImagePolicy,
             MAQUETA_TEXT("Trouble", "imagePullPolicy Always ignores the image on its node"),

@@ -112,6 +112,13 @@ Obstacle lostPods(const Story& story, const Picture& now) {
     });
 
     const Obstacle shortage = shortageAmong(now, inOrder);
+    if (shortage && !shortage->isBlocked()) return shortage;
+
+    // Others may only wait for a database that the lost node holds up.
+    for (const WorkloadId& each : inOrder)
+        if (const Pods pods = podsOf(now, each);
+            pods.lacks() && holdupOf(now, pods) == Holdup::Ordinal)
+            return judgeShortage(now, pods);
     if (shortage) return shortage;
 
     for (const WorkloadId& each : inOrder)

@@ -265,8 +265,9 @@ Result afterWorkloads(const Story& story, const Picture& now) {
     const cluster::PodPicture* pod = assumedPodOf(story, now);
     if (!pod) return result;
 
-    // An update keeps its account of the rollout, where there is room for both.
-    const bool keepsWhy = story.goal == Goal::Update && pod->assumption->undeclaredPort == 0;
+    // The account of a rollout or of a preemption stays, where there is room for both.
+    const bool hasAccount = story.goal == Goal::Update || story.tally.preempted > 0;
+    const bool keepsWhy = hasAccount && pod->assumption->undeclaredPort == 0;
     result.why = whatIsAssumed(*pod->assumption) + (keepsWhy ? result.why : Sentence());
     return result;
 }

@@ -67,7 +67,7 @@ private Q_SLOTS:
         story.type(plane, "sed -i s/:2379/:23790/ $M/kube-apiserver.yaml", "^0$");
         QVERIFY(story.logOf("kube-apiserver").contains("error creating storage factory"));
         story.type(plane, "service kubelet status", "active .running");
-        story.type(plane, "ps aux", "/usr/bin/kubelet --kubeconfig");
+        story.type(plane, "ps aux", "/usr/bin/kubelet .*--kubeconfig=");
         story.type(plane, "ETCDCTL_ENDPOINTS=a etcdctl --endpoints b member list", "conflicting");
         story.type(plane, "sed -i s,/var/lib/etcd,/var/lib/new, $M/etcd.yaml", "several members");
     }

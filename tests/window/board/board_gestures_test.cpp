@@ -124,6 +124,27 @@ private Q_SLOTS:
         canvas()->fit();
     }
 
+    void aLargeBoardIsLaidOutWhileTheWindowGoesOn() {
+        const auto& scene = *static_cast<views::CanvasScene*>(canvas()->scene());
+        cluster::ApplyObjects many{.objects = {}, .title = "many"};
+        for (int i = 0; i < 450; ++i)
+            many.objects.push_back(service({"Service", "default", "s" + std::to_string(i)}, "api"));
+        key(Qt::Key_1);
+        stage_.session().act(many);
+        stage_.settle();
+        stage_.session().pause();
+        stage_.goTo(stage_.picture().now + sim::seconds(60));
+
+        canvas()->setSubject(cluster::Subject::Application);
+        QVERIFY(scene.isArranging() && board().units.empty());
+        canvas()->showPart(views::partOf(web_));
+
+        QTRY_VERIFY_WITH_TIMEOUT(!scene.isArranging(), tests::waitMs);
+        QVERIFY(graph().nodes.size() > 450);
+        QCOMPARE(canvas()->selection(), QVector{views::partOf(web_)});
+        QVERIFY(canvas()->viewport()->rect().intersects(rectOf(web_)));
+    }
+
     void anArrowSaysWhatItWritesAndThenWritesIt() {
         cluster::EditObjects shown;
         QObject listener;

@@ -26,12 +26,11 @@ class ExportedViewsTest : public QObject {
 
     app::ExportDialog* dialog() const { return stage_.window().findChild<app::ExportDialog*>(); }
 
-    void choose(int row, int index) const {
-        dialog()
-            ->findChildren<QComboBox*>(Qt::FindDirectChildrenOnly)
-            .at(row)
-            ->setCurrentIndex(index);
+    QList<QComboBox*> fields() const {
+        return dialog()->findChild<app::ExportFields*>()->findChildren<QComboBox*>(
+            Qt::FindDirectChildrenOnly);
     }
+    void choose(int row, int index) const { fields().at(row)->setCurrentIndex(index); }
 
     void actAndWait(const cluster::Intervention& what, sim::Duration length) {
         stage_.session().act(what);
@@ -47,8 +46,7 @@ class ExportedViewsTest : public QObject {
         [&] { QTRY_VERIFY_WITH_TIMEOUT(dialog() && dialog()->isVisible(), tests::waitMs); }();
 
         QList<views::PictureOptions> all;
-        const int forms =
-            dialog()->findChildren<QComboBox*>(Qt::FindDirectChildrenOnly)[whatRow]->count();
+        const int forms = fields()[whatRow]->count();
         for (int form = 0; form < forms; ++form)
             for (int page = 0; page < std::ssize(views::figurePageTable); ++page) {
                 choose(whatRow, form);

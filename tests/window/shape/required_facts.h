@@ -157,6 +157,13 @@ private:
 
             DrawnObject& drawn = add("unit", workload.name, unit.box);
             drawn.kind += QString::fromStdString(workload.ns + workload.kindName());
+            if (scene_.board()->isLive) { // A figure has a badge for what is wrong, and no counts.
+                widen(drawn, 0, 2);
+                if (workload.lasts() && workload.wanted > 0 && workload.ready == 0)
+                    drawn.words << wholeWord(views::sentenceText({"down"}));
+                continue;
+            }
+
             if (scene_.board()->arrangement->fold < diagram::UnitFold::Pods)
                 drawn.words << wholeWord(QString::fromStdString(workload.kindName()));
             if (workload.lasts())

@@ -52,6 +52,17 @@ const diagram::Element& elementOf(const Item& item) {
     return item.scene().board()->elements[item.index];
 }
 
+// The board may be older than the picture.
+const cluster::PodPicture* podOfElement(const Item& item) {
+    const diagram::Element& element = elementOf(item);
+    if (!element.pod) return nullptr;
+
+    const cluster::Picture& picture = item.scene().picture();
+    const cluster::PodPicture* pod = picture.podAt(std::int32_t(*element.pod));
+    const bool isIt = pod && pod->name == (element.id.empty() ? element.name : element.id.name);
+    return isIt ? pod : picture.pod(element.id.ns, element.id.name);
+}
+
 QPainterPath outlineOfElement(const Item& item, const QRectF& around, double) {
     if (elementOf(item).form == ElementForm::Button) return {}; // Its reason has the mark.
     // Words without a box of their own reach to its edges.
@@ -92,8 +103,8 @@ QString spokenElement(const Item& item) {
                     : QString());
     }
     QStringList said{toQString(shown.id.kind + ' ' + shown.id.name)};
-    if (shown.pod)
-        said << podInWords(item.scene().picture(), item.scene().picture().pods[*shown.pod]);
+    if (const cluster::PodPicture* pod = podOfElement(item))
+        said << podInWords(item.scene().picture(), *pod);
     for (const diagram::Label& label : shown.labels)
         if (label.text != shown.id.name && label.text != shown.id.kind)
             said << toQString(label.text);
@@ -103,12 +114,13 @@ QString spokenElement(const Item& item) {
 void drawLivingPod(Drawing& d, const Item& item) {
     const double radius = item.box.height() / item.larger / 2;
     const QPointF middle(radius, radius);
-    if (!elementOf(item).pod)
+    const cluster::PodPicture* pod = podOfElement(item);
+    if (!pod)
         return paintPlainPod(d, middle, radius * 0.9,
                              {.hue = elementOf(item).hue, .hollow = elementOf(item).hollow});
-    const cluster::PodPicture& pod = item.scene().picture().pods[*elementOf(item).pod];
-    drawPod(d, pod, styleOf(item.scene(), pod, middle, radius - 0.5));
-    if (item.scene().lights(pod, false))
+
+    drawPod(d, *pod, styleOf(item.scene(), *pod, middle, radius - 0.5));
+    if (item.scene().lights(*pod, false))
         d.strokeAt(middle, hexagon({}, radius + 0.6), d(Tone::Ink), 2);
 }
 
@@ -125,10 +137,11 @@ void drawElement(Drawing& d, const Item& item) {
 }
 
 // Lines lie above frames and cards, and below the small parts of those cards.
-double levelOfElement(const diagram::Board& board, const diagram::Element& element) {
+double levelOfElement(const diagram::Element& element) {
     using enum diagram::Element::Form;
-    const bool isBadge = board.isLive && element.form == Card && !element.unit;
-    const bool isSmall = element.form == Pod || element.form == Line || element.problem || isBadge;
+
+    const bool isSmall =
+        element.form == Pod || element.form == Line || element.problem || element.isOnTop;
     const double base = element.form == Frame || element.folded ? level::ground
                         : isSmall                               ? level::pod
                                                                 : level::card;
@@ -142,7 +155,7 @@ Item elementItem(const diagram::Board& board, std::size_t index) {
                              element.name),
             .part = partOf(board, element),
             .box = toQt(element.box),
-            .level = levelOfElement(board, element),
+            .level = levelOfElement(element),
             .index = index,
             .draw = drawElement,
             .spoken = spokenElement,
@@ -220,8 +233,7 @@ Item connectorItem(const diagram::Board& board, std::size_t index) {
     return {.key = "line " + keyOf(part),
             .part = part,
             .box = toQt(around),
-            .level = level::chip + (line.problem || line.dashed ? 0 : 0.5) -
-                     (line.tint == diagram::Tint::Faint ? 0.6 : 0),
+            .level = level::chip + (line.problem || line.dashed ? 0 : 0.1) + 0.2 * layerOf(line),
             .index = index,
             .draw = drawConnector,
             .spoken = spokenConnector,

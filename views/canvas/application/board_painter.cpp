@@ -211,45 +211,66 @@ QPainterPath pathWithGaps(const diagram::Road& road, const std::vector<diagram::
     return path;
 }
 
-// Dashes lie on a grid of the board, and a stretch that lines share is drawn by the first. Corners
-// and forks are solid, so that they show their direction. Returns the outline of all that.
-QPainterPath dashesAlong(const diagram::Board& board, const diagram::Connector& own,
-                         const diagram::Road& road, const std::vector<diagram::Point>& gaps,
-                         double width) {
-    constexpr double period = 9, dash = 5.5, radius = 8, step = 0.5, aroundGap = 5;
-    const diagram::Point origin = own.road.points.front();
+// What a dashed line shares with the others of its look, in the units of the board.
+struct SharedStretches {
     std::vector<diagram::Point> corners;
-    std::vector<const diagram::Road*> earlier;
+    std::vector<diagram::Box> drawnEarlier;
+};
+
+SharedStretches stretchesSharedWith(const diagram::Board& board, const diagram::Connector& own) {
+    SharedStretches shared;
     for (const diagram::Connector& line : board.connectors) {
         if (line.dashed != own.dashed || line.problem.has_value() != own.problem.has_value())
             continue;
-        for (std::size_t i = 1; i + 1 < line.road.points.size(); ++i)
-            if (own.road.crosses(diagram::squareAround(line.road.points[i], 0.1)))
-                corners.push_back(line.road.points[i] - origin);
-        if (std::less()(&line, &own)) earlier.push_back(&line.road);
+
+        const std::vector<diagram::Point>& points = line.road.points;
+        const bool isEarlier = std::less()(&line, &own) && line.tint == own.tint;
+        for (std::size_t i = 1; i < points.size(); ++i) {
+            const diagram::Box end = diagram::squareAround(points[i], 0.1);
+            const diagram::Box stretch = united(diagram::squareAround(points[i - 1], 0.1), end);
+            if (!own.road.crosses(stretch)) continue;
+
+            if (isEarlier) shared.drawnEarlier.push_back(stretch);
+            if (i + 1 < points.size() && own.road.crosses(end)) shared.corners.push_back(points[i]);
+        }
     }
-    const QPainterPath whole = toQt(road, radius);
-    const int steps = int(whole.length() / step);
+    return shared;
+}
+
+// Dashes lie on a grid of the board, and a stretch that lines share is drawn by the first. Corners
+// and forks are solid, so that they show their direction. Returns the outline of all that.
+QPainterPath dashesAlong(const diagram::Board& board, const diagram::Connector& own,
+                         const diagram::Road& road, double width) {
+    constexpr double period = 9, dash = 5.5, radius = 8, step = 0.5, aroundGap = 5;
+    const diagram::Point origin = own.road.points.front();
+    const SharedStretches shared = stretchesSharedWith(board, own);
+    const auto isDrawn = [&](diagram::Point at) {
+        const auto isNear = [&](const std::vector<diagram::Point>& points, double reach) {
+            return std::ranges::any_of(points, [&](diagram::Point point) {
+                return std::abs(point.x - at.x) < reach && distance(point, at) < reach;
+            });
+        };
+        const auto covers = [&](const diagram::Box& stretch) { return stretch.contains(at); };
+        const bool inDash = distance(at, origin) < dash / 2 ||
+                            std::abs(std::remainder(at.x + at.y, period)) <= dash / 2;
+        return ((inDash && std::ranges::none_of(shared.drawnEarlier, covers)) ||
+                isNear(shared.corners, radius)) &&
+               !isNear(own.gaps, aroundGap);
+    };
+
     QPainterPath dashes;
-    bool down = false;
-    for (int i = 0; i <= steps; ++i) {
-        const QPointF at = whole.pointAtPercent(whole.percentAtLength(i * step));
-        const diagram::Point onBoard = origin + diagram::Point{at.x(), at.y()};
-        const auto isWithin = [&](double reach) {
-            return [&, reach](diagram::Point point) {
-                return diagram::distance(point, {at.x(), at.y()}) < reach;
-            };
-        };
-        const auto covers = [&](const diagram::Road* other) {
-            return other->crosses(diagram::squareAround(onBoard, 0.1));
-        };
-        const bool inDash = i * step < dash / 2 ||
-                            std::abs(std::remainder(onBoard.x + onBoard.y, period)) <= dash / 2;
-        const bool drawn = (std::ranges::any_of(corners, isWithin(radius)) ||
-                            (inDash && std::ranges::none_of(earlier, covers))) &&
-                           std::ranges::none_of(gaps, isWithin(aroundGap));
-        if (drawn) down ? dashes.lineTo(at) : dashes.moveTo(at);
-        down = drawn;
+    bool isDown = false;
+    const QPolygonF flat = toQt(road, radius).toSubpathPolygons().value(0);
+    for (qsizetype i = 1; i < flat.size(); ++i) {
+        const QLineF straight(flat[i - 1], flat[i]);
+        const int steps = std::max(1, int(straight.length() / step));
+        for (int each = 0; each <= steps; ++each) {
+            const QPointF at = straight.pointAt(double(each) / steps);
+            const bool wasDown =
+                std::exchange(isDown, isDrawn(origin + diagram::Point{at.x(), at.y()}));
+            if (isDown && !wasDown) dashes.moveTo(at);
+            if (wasDown && (!isDown || each == steps)) dashes.lineTo(at);
+        }
     }
     QPainterPathStroker stroker(QPen(Qt::black, width, Qt::SolidLine, Qt::FlatCap));
     return stroker.createStroke(dashes);
@@ -398,7 +419,7 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
     const auto [ink, width] = connectorPen(d, board, connector, marked);
     const bool dashed = connector.problem || connector.dashed;
     if (dashed && board.onPaper)
-        d.fill(dashesAlong(board, connector, road, gaps, width), ink);
+        d.fill(dashesAlong(board, connector, road, width), ink);
     else
         d.stroke(pathWithGaps(road, gaps), ink, width,
                  dashed ? QVector<double>{5, 4} : QVector<double>());
@@ -410,15 +431,26 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
     if (connector.label) paintLabel(d, *connector.label);
 }
 
+int layerOf(const diagram::Connector& line) {
+    return line.tint == diagram::Tint::Faint ? 0 : line.tint == diagram::Tint::Failed ? 2 : 1;
+}
+
 void paintBoard(Drawing& d, const diagram::Board& board) {
-    for (const diagram::Element& element : board.elements) {
-        Drawing inner = d.within(toQt(element.box.corner()), 1, d.look());
-        if (!element.folded) paintElement(inner, board, element, false);
-    }
-    for (const diagram::Connector& line : board.connectors) {
-        Drawing inner = d.within(toQt(line.road.points.front()), 1, d.look());
-        paintConnector(inner, board, line, false);
-    }
+    const auto paintElements = [&](bool onTop) {
+        for (const diagram::Element& element : board.elements) {
+            Drawing inner = d.within(toQt(element.box.corner()), 1, d.look());
+            if (!element.folded && element.isOnTop == onTop)
+                paintElement(inner, board, element, false);
+        }
+    };
+
+    paintElements(false);
+    for (const int layer : {0, 1, 2})
+        for (const diagram::Connector& line : board.connectors) {
+            Drawing inner = d.within(toQt(line.road.points.front()), 1, d.look());
+            if (layerOf(line) == layer) paintConnector(inner, board, line, false);
+        }
+    paintElements(true);
 }
 
 std::vector<std::string> signsOn(const diagram::Board& board) {

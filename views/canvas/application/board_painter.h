@@ -19,6 +19,8 @@ void paintConnector(Drawing& d, const diagram::Board& board, const diagram::Conn
 
 // Paints a whole board without a scene. Board::larger must be 1.
 void paintBoard(Drawing& d, const diagram::Board& board);
+// Where lines share a stretch, the one in the higher layer is seen: a call that fails.
+int layerOf(const diagram::Connector& line);
 
 QPainterPath outlineOf(const diagram::Element& element, const QRectF& box, double larger = 1);
 

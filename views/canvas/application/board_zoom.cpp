@@ -1,26 +1,13 @@
 #include "views/canvas/application/board_zoom.h"
-#include "diagram/application/arrangement.h"
-#include "diagram/application/piece.h"
+
+#include "diagram/application/board.h"
 #include "diagram/application/worker_line.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/style/drawing.h"
 
+#include <QScopeGuard>
+
 namespace maqueta::views {
-namespace {
-
-// The size of a board's words changes in these steps, so that a zoom seldom lays it out.
-constexpr double boardStep = 1.04;
-
-double upToBoardStep(double larger) {
-    return std::pow(boardStep,
-                    std::max(0.0, std::ceil(std::log(larger) / std::log(boardStep) - 1e-6)));
-}
-
-double scaleToFitBoard(const diagram::Box& box, QSizeF room) {
-    return std::min(room.width() / box.w, room.height() / box.h);
-}
-
-} // namespace
 
 double BoardZoom::leastWords() const {
     return scene_.look_.smallestText() / diagram::smallWords;
@@ -30,65 +17,124 @@ double BoardZoom::wantedWords() const {
     return leastWords() * std::max(1.0, scene_.look_.letters);
 }
 
+// A smaller board is laid out within one frame, so that a drag shows its result at once.
+bool BoardZoom::isTooLargeToWaitFor() const {
+    constexpr std::size_t mostObjects = 400;
+    const Frame& frame = scene_.frame();
+    const bool isFigure = frame.options().pageWidth > 0 || frame.options().liveFigure;
+    return scene_.look_.isOfWindow() && !isFigure && frame.application &&
+           frame.application->nodes.size() > mostObjects;
+}
+
+diagram::ZoomedBoard BoardZoom::current() const {
+    return {.picture = scene_.frame().picture,
+            .graph = scene_.frame().application,
+            .options = scene_.layoutOptions(),
+            .larger = larger_,
+            .wider = wider_,
+            .layout = scene_.board() ? scene_.layout_ : diagram::Layout()};
+}
+
+void BoardZoom::take(diagram::ZoomedBoard board) {
+    larger_ = board.larger;
+    wider_ = board.wider;
+    scene_.layout_ = std::move(board.layout);
+}
+
+void BoardZoom::reset() {
+    wider_ = 1;
+    fitted_.reset();
+    dropOrders();
+}
+
+void BoardZoom::layOut() {
+    diagram::ZoomedBoard board = current();
+    if (!isTooLargeToWaitFor()) {
+        dropOrders();
+        board.layOut();
+        return take(std::move(board));
+    }
+
+    if (!scene_.board())
+        scene_.layout_ =
+            diagram::layoutAround(diagram::waitingBoard(board.options), *board.picture, {});
+    isOutdated_ = true;
+    order();
+}
+
 void BoardZoom::follow() {
     if (scene_.board()->onPaper) return;
-    const double larger = upToBoardStep(wantedWords() / scene_.look_.scale);
+    const double larger = diagram::upToBoardStep(wantedWords() / scene_.look_.scale);
     if (std::exchange(larger_, larger) != larger) scene_.relayout();
 }
 
-// The text of a problem is never folded away, so cards and pods would be folded to make room for
-// it. A small diagram in a window keeps them instead, and scrolls vertically.
-void BoardZoom::unfoldAroundProblems(double width) {
-    constexpr std::size_t fewUnits = 8;
-    if (!scene_.look_.isOfWindow() || scene_.board()->graph->problems.empty() ||
-        scene_.board()->units.size() > fewUnits)
-        return;
-    const double across = std::min(1.0, width / wantedWords() / scene_.board()->whole.w);
-    while (scene_.board()->arrangement->fold >= diagram::UnitFold::Pods &&
-           across * larger_ >= boardStep) {
-        larger_ = upToBoardStep(larger_ / boardStep);
-        wider_ = std::max(1.0, wider_ / boardStep);
-        scene_.relayout();
-    }
+bool BoardZoom::isArranging() const {
+    return isOutdated_ || roomToFit_ || (coming_.valid() && !isComingUnwanted_);
 }
 
-// The board is zoomed out until it fits, and its text is enlarged to make up for that. Larger text
-// changes the layout, so this takes several tries. If the height limits the zoom, the columns take
-// the spare width.
-void BoardZoom::layOutToFit(QSizeF free, double words) {
-    constexpr int mostTries = 8;
-    constexpr double step = 0.05;
-    const diagram::Box whole = scene_.board()->whole;
-    double larger = upToBoardStep(words / scaleToFitBoard(whole, free));
-    double narrower = 1;
-
-    for (int tries = 0; tries < mostTries; ++tries) {
-        const double across = std::min(1.0, free.width() / words / whole.w) * narrower;
-        const double wider = std::max(1.0, std::floor(across * larger / step) * step);
-        const bool same = larger == larger_ && wider == wider_;
-        larger_ = larger;
-        wider_ = wider;
-        if (!same) scene_.relayout();
-
-        const double overflow = words / larger / scaleToFitBoard(scene_.layout_.bounds, free);
-        if (overflow <= 1 || scene_.board()->larger < larger) return;
-
-        const double tooWide = scene_.layout_.bounds.w * words / larger / free.width();
-        if (tooWide > 1 && wider > 1)
-            narrower /= std::max(tooWide, 1.02);
-        else
-            larger = upToBoardStep(larger * std::min(overflow, 1.15));
-    }
+void BoardZoom::dropOrders() {
+    isOutdated_ = false;
+    roomToFit_.reset();
+    isComingUnwanted_ = true;
 }
 
-// Zooms in until the text can be read, even if the board must then scroll. Zooming in may reduce
-// the enlargement of the text, so this repeats until the enlargement is stable.
-void BoardZoom::keepTextReadable() {
-    double before = 0;
-    while (before != larger_) {
-        before = larger_;
-        scene_.look_.scale = std::max(scene_.look_.scale, leastWords() / scene_.board()->larger);
-        follow();
+// One event may change the frame, the zoom and the room, so the work begins after it.
+void BoardZoom::order() {
+    // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns the queued call.
+    QMetaObject::invokeMethod(
+        &scene_, [this] { startNext(); }, Qt::QueuedConnection);
+}
+
+// One board is made at a time, always for the newest frame.
+void BoardZoom::startNext() {
+    if (coming_.valid() || !isArranging()) return;
+
+    isOutdated_ = isComingUnwanted_ = false;
+    const auto work = [this, room = std::exchange(roomToFit_, {})](diagram::ZoomedBoard board) {
+        const auto report = qScopeGuard([&] {
+            // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns the queued call.
+            QMetaObject::invokeMethod(
+                &scene_, [this, room] { arrive(room); }, Qt::QueuedConnection);
+        });
+        board.layOut();
+        if (room) board.fitInto(*room);
+        return board;
+    };
+    coming_ = std::async(std::launch::async, work, current());
+}
+
+void BoardZoom::arrive(const std::optional<diagram::BoardRoom>& room) {
+    diagram::ZoomedBoard board = coming_.get();
+    order();
+    if (isComingUnwanted_) return;
+
+    if (room) {
+        fitted_ = {*room, board.layout.bounds, board.scale};
+        if (room == roomToFit_) roomToFit_.reset();
+        take(std::move(board));
+    } else {
+        scene_.layout_ = std::move(board.layout);
+    }
+    scene_.showArrivedBoard(room.has_value());
+    follow(); // The user may have zoomed meanwhile.
+}
+
+void BoardZoom::fitBoard(const diagram::BoardRoom& room) {
+    double& scale = scene_.look_.scale;
+    if (!isTooLargeToWaitFor()) {
+        diagram::ZoomedBoard board = current();
+        board.fitInto(room);
+
+        scale = board.scale;
+        const bool isNew =
+            board.layout.as<diagram::ApplicationLayout>()->board.get() != scene_.board();
+        take(std::move(board));
+        if (isNew) scene_.followLayout();
+    } else if (fitted_ && fitted_->room == room && fitted_->bounds == scene_.layout_.bounds) {
+        scale = fitted_->scale;
+    } else {
+        roomToFit_ = room;
+        order();
     }
 }
 
@@ -98,7 +144,8 @@ QRectF BoardZoom::fitLiveFigure(QSizeF room) {
     const double foot = diagram::WorkerLine::height * wantedWords() + (scene_.hasButtons_ ? 22 : 0);
     const QSizeF free = (room - QSizeF(2 * margin, foot + margin)).expandedTo({60, 30});
     const double scale = scene_.look_.scale =
-        std::min(scaleToFitBoard(scene_.layout_.bounds, free), largest * scene_.look_.slide);
+        std::min(diagram::scaleToFit(scene_.layout_.bounds, {free.width(), free.height()}),
+                 largest * scene_.look_.slide);
 
     const QPointF middle(room.width() / 2, margin + free.height() / 2);
     return {toQt(scene_.layout_.bounds).center() - middle / scale, room / scale};
@@ -112,26 +159,23 @@ QRectF BoardZoom::fit(QSizeF room, double largest) {
     constexpr double buttons = 22;
     constexpr double largestOfBoard = 1.25;
     const bool paper = scene_.board()->onPaper;
+    const Look& look = scene_.look_;
     double& scale = scene_.look_.scale;
 
     QSizeF free = room;
     if (paper) {
-        scale = std::min(scaleToFitBoard(scene_.layout_.bounds, free), largest);
+        scale = std::min(diagram::scaleToFit(scene_.layout_.bounds, {room.width(), room.height()}),
+                         largest);
     } else {
-        const double words = wantedWords();
         const double foot =
-            diagram::WorkerLine::height * words + (scene_.hasButtons_ ? buttons : above);
+            diagram::WorkerLine::height * wantedWords() + (scene_.hasButtons_ ? buttons : above);
         free = (room - QSizeF(2 * margin, foot + above)).expandedTo({60, 30});
-        layOutToFit(free, words);
-        unfoldAroundProblems(free.width());
-
-        const double most =
-            larger_ > 1 ? words / larger_ : std::min(largest, largestOfBoard) * words;
-        scale = std::min(scaleToFitBoard(scene_.layout_.bounds, free), most);
-
-        const bool isExportedSlide =
-            scene_.look_.presenting && !scene_.look_.isOfWindow(); // It cannot scroll.
-        if (!isExportedSlide) keepTextReadable();
+        fitBoard({.size = {free.width(), free.height()},
+                  .words = wantedWords(),
+                  .leastWords = leastWords(),
+                  .largestScale = std::min(largest, largestOfBoard),
+                  .isOfWindow = look.isOfWindow(),
+                  .scrolls = !look.presenting || look.isOfWindow()});
     }
 
     const QRectF all = toQt(scene_.layout_.bounds);

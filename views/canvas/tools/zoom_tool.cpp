@@ -35,6 +35,7 @@ ZoomTool::ZoomTool(CanvasView& canvas, const BoardEdits& edits)
     , edits_(edits)
     , list_(new ListScroller(canvas, [this] { view().seenChanged(); })) {
     connect(&canvas, &CanvasView::selectionChanged, list_, &ListScroller::follow);
+    connect(&scene(), &CanvasScene::boardFitted, &canvas, &CanvasView::refit);
 }
 
 void ZoomTool::show(double scale, const QRectF& seen) {

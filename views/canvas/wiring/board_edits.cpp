@@ -94,7 +94,7 @@ void BoardEdits::settle() {
 }
 
 void BoardEdits::report() {
-    if (!scene().board()) return;
+    if (!scene().board() || scene().isArranging()) return;
     const std::map<std::string, diagram::Point>& kept = scene().frame().options().positions;
     std::map<std::string, diagram::Point> places = scene().board()->places;
     // A unit that makes way for the words of a problem returns when that is mended.

@@ -24,7 +24,7 @@ spec:
       serviceAccountName: shop
       containers:
       - name: shop
-        image: "shop:{{ .Values.version }}"
+        image: "example/shop:{{ .Values.version }}"
         ports: [{name: http, containerPort: 8080}]
         envFrom: [{configMapRef: {name: shop}}, {secretRef: {name: shop}}]
 ---
