@@ -1,7 +1,7 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 include(packaging/conda.cmake)
-include(packaging/compiler.cmake)
 project(maqueta VERSION 0.1.0 LANGUAGES CXX DESCRIPTION "A visual simulator of a Kubernetes cluster")
+include(packaging/compiler.cmake)
 
 option(MAQUETA_GUI "Build the window (needs Qt Widgets and Svg)" ON)
 # Each of these four requires what it needs. With one of them off, the program says so at that place.
@@ -13,19 +13,22 @@ option(MAQUETA_SANITIZED_TESTS "Also run some tests under sanitizers (tests/sani
 option(MAQUETA_FUZZER "Build the fuzzer of the parsers (needs clang)" OFF)
 option(MAQUETA_QUICK_BUILD "Optimize each library only as much as it asks for (packaging/libraries.cmake)" OFF)
 option(MAQUETA_MIMALLOC "Let the programs take their memory from mimalloc" OFF)
+option(MAQUETA_OWN_LIBSTDCXX "Link libstdc++ into the programs on Linux" OFF)
 set(MAQUETA_BUILT_IN_FILES "" CACHE STRING "Patterns of fonts and of Qt's translations that go into the program")
 if(WIN32 AND MAQUETA_GUI AND MAQUETA_SHELL)
     message(FATAL_ERROR "The window has no pseudo-terminal on Windows: configure with -DMAQUETA_SHELL=OFF")
 endif()
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
-set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # There are none, and CMake 3.28 would read every file once more to find them.
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # There are none, and CMake would read every file once more to find them.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # ccache knows what a precompiled header held only when the preprocessor says that it read one.
     add_compile_options(-fpch-preprocess)
+    # KiB. Each collection of garbage walks a whole unit, and jobs.cmake leaves room for more.
+    add_compile_options(--param=ggc-min-heapsize=1500000)
 else()
     # With the time inside a precompiled header, ccache would never find it again.
     add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
@@ -78,12 +81,10 @@ target_compile_definitions(maqueta_options INTERFACE MAQUETA_VERSION="${PROJECT_
 target_compile_options(maqueta_options INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion)
 # A fused multiply-add rounds differently, and a document must give the same run on every processor.
 target_compile_options(maqueta_options INTERFACE -ffp-contract=off)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
-    # At -O3, g++ 12 sees overlapping or endless copies in "text" + std::string (GCC bug 105651), and takes the last
-    # of two inlined base::Ref to be used after the first one freed it, not seeing that the count says otherwise.
-    target_compile_options(maqueta_options INTERFACE -Wno-restrict -Wno-use-after-free
-        $<$<CONFIG:Release>:-Wno-stringop-overflow> $<$<CONFIG:Release>:-Wno-array-bounds>)
-endif()
+# g++ only guesses at these three. It takes what codec::at(json, "key") returns for a part of the key, and does not
+# follow a std::optional or a list in braces through inlined code. The sanitizers and the analyzer look for the same.
+target_compile_options(maqueta_options INTERFACE
+    "$<$<CXX_COMPILER_ID:GNU>:-Wno-dangling-reference;-Wno-dangling-pointer;-Wno-maybe-uninitialized>")
 
 # maqueta_memory(TARGET) lets a program take its memory from mimalloc, where that is on. It replaces malloc for
 # the whole process, so it is for programs, never for libraries; a sanitizer needs malloc for itself.
@@ -94,10 +95,17 @@ endif()
 if(MAQUETA_MIMALLOC)
     find_package(mimalloc REQUIRED)
 endif()
+# A package runs on systems whose libstdc++ is older than its compiler.
+if(MAQUETA_OWN_LIBSTDCXX AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+    add_link_options(-static-libstdc++)
+    set(cxx_library -l:libstdc++.a)
+else()
+    set(cxx_library stdc++)
+endif()
 function(maqueta_memory target)
     if(MAQUETA_MIMALLOC)
         # mimalloc's own operator new aborts when memory runs out. That of libstdc++ throws, and calls mimalloc's malloc.
-        target_link_libraries(${target} PRIVATE $<$<PLATFORM_ID:Linux>:stdc++> mimalloc)
+        target_link_libraries(${target} PRIVATE $<$<PLATFORM_ID:Linux>:${cxx_library}> mimalloc)
         target_sources(${target} PRIVATE ${CMAKE_SOURCE_DIR}/app/platform/allocator/huge_pages.cpp)
     endif()
 endfunction()

@@ -25,5 +25,3 @@ maqueta_embed(maqueta_api maqueta::api bootstrapPolicyFiles api/authorization/bo
 # libarchive includes <windows.h>, whose macros must not reach other files. A test has its own number of the model,
 # which takes the place of this one only while nothing else is compiled with it.
 set_source_files_properties(base/bytes/archive.cpp cluster/model_number.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-# g++ takes an empty std::optional that a vector moves for one that was never set (GCC bug 80635).
-target_compile_options(maqueta_shell PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)

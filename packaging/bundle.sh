@@ -71,7 +71,8 @@ done
 # driver may need newer versions than ours. packaging/README.md lists them.
 desktop='c|m|mvec|dl|rt|pthread|resolv|stdc\+\+|gcc_s|X11|X11-xcb|xcb|fontconfig|freetype|harfbuzz|expat|z'
 desktop="/(ld-linux.*|lib($desktop|drm|xcb-dri3|wayland-[a-z]+))\\.so"
-ldd "$program" "$top"/plugins/*/*.so >$work/needed
+# A newer compiler may have brought its own copies of some, whose origin dpkg does not know.
+LD_LIBRARY_PATH=/usr/lib/$(uname -m)-linux-gnu ldd "$program" "$top"/plugins/*/*.so >$work/needed
 ! grep 'not found' $work/needed || die "this system lacks the libraries above"
 awk '$2 == "=>" { print $3 }' $work/needed | sort -u | grep -vE "$desktop" | while read -r library; do
     take "$library" lib

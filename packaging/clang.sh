@@ -37,7 +37,7 @@ rebuild_for_libcxx() (
 PATH=$tools/bin:$PATH
 if [ ! -f "$tools/lib/pkgconfig/re2.pc" ]; then
     say "fetching clang, libc++ and the libraries"
-    sed -n 's/^  - \([^:]*\)$/\1/p' packaging/environment.yml | grep -vxE 'cxx-compiler|re2' |
+    sed -n 's/^  - \([^:]*\)$/\1/p' packaging/environment.yml | grep -vx re2 |
         xargs --delimiter='\n' micromamba create --quiet --yes --prefix "$tools" --channel conda-forge clangxx libcxx-devel binutils
     say "compiling RE2 with libc++"
     rebuild_for_libcxx

@@ -84,6 +84,6 @@ install_clients() {
         fetch_client kubectl kubernetes-client=1.32 "$clients/recorded" || say "clients: the recording's kubectl is missing"
     fi
     if [ -n "${CI-}" ] && [ ! -d "$clients/node_modules/@kubernetes/client-node" ]; then
-        npm_add "$clients" @kubernetes/client-node@1.4.0
+        npm_add "$clients" @kubernetes/client-node@2.0.3
     fi
 }

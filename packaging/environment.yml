@@ -6,12 +6,12 @@
 name: maqueta
 channels: [conda-forge]
 dependencies:
-  - cxx-compiler
+  - sel(linux): gxx >=16
+  - sel(osx): clangxx >=22
   # The compiler alone has no program called ar, and CMake would look for the system's.
   - sel(linux): binutils
-  # An older libc++ has no std::jthread, and no std::from_chars for a double.
-  - sel(osx): libcxx-devel >=20
-  - cmake >=3.25
+  - sel(osx): libcxx-devel >=22
+  - cmake >=4.4
   - ninja
   - ccache
   - pkg-config
@@ -32,4 +32,4 @@ dependencies:
   - ffmpeg
   # packaging/macos.sh draws the icon with the first, and fetches the fonts with the second's npm.
   - sel(osx): librsvg
-  - sel(osx): nodejs
+  - sel(osx): nodejs >=26

@@ -21,14 +21,13 @@ endfunction()
 
 # maqueta_optimize(TARGET LEVEL) says how much MAQUETA_QUICK_BUILD optimizes a target:
 #   full   as a package does
-#   light  with less inlining, which saves a quarter of the time to compile
+#   light  with -O1, which saves half of the time to compile
 #   none   not at all, which saves two thirds
 function(maqueta_optimize target level)
     if(MAQUETA_QUICK_BUILD AND level STREQUAL "none")
         target_compile_options(${target} PRIVATE -O0)
     elseif(MAQUETA_QUICK_BUILD AND level STREQUAL "light")
-        target_compile_options(${target} PRIVATE
-            "$<$<CXX_COMPILER_ID:Clang>:SHELL:-mllvm -inline-threshold=75 -mllvm -inlinehint-threshold=100>")
+        target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
     else()
         # g++ stops inlining when a unit has grown by 40 %, which a unit of many files soon has.
         target_compile_options(${target} PRIVATE
@@ -62,10 +61,11 @@ function(maqueta_library name level)
     target_link_libraries(${target} PUBLIC maqueta_options ${arg_USES})
     maqueta_optimize(${target} ${level})
 
-    if(MAQUETA_QUICK_BUILD AND level STREQUAL "none")
-        maqueta_precompile(${target} unoptimized ${precompiled})
+    # g++ reads a precompiled header only at the level that wrote it.
+    if(MAQUETA_QUICK_BUILD)
+        maqueta_precompile(${target} ${level} ${precompiled})
     else()
-        maqueta_precompile(${target} optimized ${precompiled})
+        maqueta_precompile(${target} full ${precompiled})
     endif()
     # A linker keeps the first copy of an inline function, so every program names this library before unoptimized ones.
     if(MAQUETA_QUICK_BUILD AND NOT level STREQUAL "none")

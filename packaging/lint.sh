@@ -16,11 +16,6 @@ cd "$(dirname "$0")/.."
 . packaging/setup.sh
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
 install_missing $build_packages $lint_packages
-# From version 22 on, clang-tidy passes over the system's headers and takes less than half the time. So it is
-# installed where the system offers it, also beside an older one.
-if ! has clang-tidy-22 && plan clang-tidy-22 >/dev/null; then
-    (install_missing clang-tidy-22) || say "clang-tidy-22 was not installed: the older one takes longer"
-fi
 
 found=0
 say "shellcheck"
@@ -34,17 +29,16 @@ mypy --strict --cache-dir build/mypy packaging/*.py || found=1
 
 say "ESLint"
 linters=$PWD/build/linters
-[ -x "$linters/node_modules/.bin/eslint" ] || npm_add "$linters" eslint@9.39.1 @eslint/js@9.39.1 globals@16.5.0
+[ -x "$linters/node_modules/.bin/eslint" ] || npm_add "$linters" eslint@10.17.0 @eslint/js@10.0.1 globals@17.16.0
 NODE_PATH=$linters/node_modules "$linters/node_modules/.bin/eslint" --config packaging/eslint.cjs --max-warnings 0 . || found=1
 
 say "clang-format"
 find app model views tests packaging/precompiled.h \( -name '*.cpp' -o -name '*.h' \) -exec clang-format --dry-run --Werror {} + || found=1
 
-tidy=$(command -v clang-tidy-22 || command -v clang-tidy)
-# clang-tidy reads only the precompiled headers of its own version of clang. libstdc++ 12 calls what it has deprecated
-# itself, and clang 22 reports that. The build reports our own such calls.
+tidy=$(command -v clang-tidy-22)
+# clang-tidy reads only the precompiled headers of its own version of clang.
 clang=$(dirname "$(realpath "$tidy")")/clang++
-cmake --fresh --preset tidy -DCMAKE_CXX_COMPILER="$clang" -DCMAKE_CXX_FLAGS=-Wno-deprecated-declarations
+cmake --fresh --preset tidy -DCMAKE_CXX_COMPILER="$clang"
 
 findings=build/tidy/findings.log
 
@@ -56,7 +50,7 @@ mkdir -p $windows
 ln -sf /usr/include/nlohmann $windows
 printf '#include "%s"\n' app/platform/*.cpp app/platform/windows/*.cpp app/platform/launcher/*.cpp >$windows/unit.cpp
 qt=$(pkg-config --variable=includedir Qt6Core)
-set -- -std=c++20 -I. -Imodel -isystem $windows -isystem "$qt" -isystem "$qt/QtCore" -DNOMINMAX -DWIN32_LEAN_AND_MEAN
+set -- -std=c++23 -I. -Imodel -isystem $windows -isystem "$qt" -isystem "$qt/QtCore" -DNOMINMAX -DWIN32_LEAN_AND_MEAN
 x86_64-w64-mingw32-g++-posix "$@" -fsyntax-only -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror $windows/unit.cpp ||
     found=1
 cxx=$(dirname "$(x86_64-w64-mingw32-g++-posix -print-libgcc-file-name)")/include/c++

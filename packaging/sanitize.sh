@@ -15,7 +15,7 @@ cd "$(dirname "$0")/.."
 export QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8
 
 # shellcheck disable=SC2086,SC2154 # lists of words, from setup.sh
-install_missing $build_packages $window_packages $test_packages libclang-rt-dev
+install_missing $build_packages $window_packages $test_packages
 install_clients
 
 status=0

@@ -3,8 +3,9 @@
 # The other scripts source this file from the root of the project. It brings a bare Debian 12 or 13, or an Ubuntu
 # 24.04, to where Maqueta builds. It only defines lists and functions, and does nothing by itself. POSIX sh.
 
+# GCC 16, CMake 4.4 and Node.js 26 are newer than their packages there: see toolchain.sh.
 # Each word is a dependency as apt reads it, without spaces. Of "a|b", apt takes the first that the system offers.
-build_packages="clang g++ cmake ninja-build ccache mold pkg-config procps curl ca-certificates
+build_packages="libc6-dev binutils ninja-build ccache mold pkg-config procps curl ca-certificates
     qt6-base-dev qt6-charts-dev libqt6opengl6-dev|qt6-base-dev(>=6.5) qt6-svg-dev
     qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools linguist-qt6
     nlohmann-json3-dev libyaml-dev libexpat1-dev zlib1g-dev libmimalloc-dev libre2-dev
@@ -12,12 +13,11 @@ build_packages="clang g++ cmake ninja-build ccache mold pkg-config procps curl c
     libgif-dev libavcodec-dev libavformat-dev libswscale-dev"
 # From Qt 6.7 on, the plugins that read our SVG icons have a package of their own.
 window_packages="fonts-inter fonts-jetbrains-mono qt6-translations-l10n qt6-svg-plugins|libqt6svg6(<<6.7)"
-lint_packages="clang-tidy-22|clang-tidy clang-format shellcheck flake8 mypy git g++-mingw-w64-x86-64-posix"
+lint_packages="clang-tidy-22 clang-format shellcheck flake8 mypy git g++-mingw-w64-x86-64-posix"
 # Ubuntu has Chromium only as a snap. There the second choice is already installed, and the web page's test skips.
 test_packages="xvfb xdotool python3 unzip busybox graphviz chromium|ubuntu-keyring"
 # Installing nginx starts a server on port 80, so only CI gets it. Elsewhere the comparison with it skips.
-# CI also needs the libraries of the sanitizers.
-test_packages="$test_packages${CI:+ nginx-light libclang-rt-dev}"
+test_packages="$test_packages${CI:+ nginx-light}"
 
 say() { printf '==> %s\n' "$*"; }
 
@@ -103,7 +103,7 @@ install_optional() {
 
 # npm_add FOLDER PACKAGE...
 npm_add() {
-    has npm || (install_missing npm) || return
+    node --eval 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)' || { say "this needs Node.js 26" && return 1; }
     npm install --ignore-scripts --legacy-peer-deps --no-audit --no-fund --prefix "$@"
 }
 
@@ -136,6 +136,7 @@ soon() {
 
 # configure PRESET: starts afresh when the build folder came from another place, as in a copied checkout.
 configure() {
+    has cmake || die "this needs CMake 4.4 and GCC 16; packaging/README.md says how to get them"
     say "configuring: cmake --preset $1"
     cache=build/$1/CMakeCache.txt
     if [ -f "$cache" ] && ! grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$PWD" "$cache"; then

@@ -28,11 +28,15 @@ jobs:
     container: debian:12
     steps:
       # The history tells packaging/lint.sh which files have changed.
-      - run: apt-get update && apt-get install --yes git && git config --global safe.directory '*'
+      - run: apt-get update && apt-get install --yes git bzip2 ca-certificates && git config --global safe.directory '*'
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - run: sh packaging/toolchain.sh /usr/local
       - run: sh packaging/lint.sh
 
   sanitizers:
@@ -47,10 +51,14 @@ jobs:
       matrix:
         preset: [asan, tsan]
     steps:
-      - run: apt-get update && apt-get install --yes git
+      - run: apt-get update && apt-get install --yes git bzip2 ca-certificates
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - run: sh packaging/toolchain.sh /usr/local
       - run: sh packaging/sanitize.sh ${{ matrix.preset }}
 
   linux:
@@ -66,7 +74,7 @@ jobs:
       CCACHE_DIR: /var/cache/maqueta
     steps:
       # A cache is found only with the compression that saved it, so zstd comes first.
-      - run: apt-get update && apt-get install --yes git zstd && git config --global safe.directory '*'
+      - run: apt-get update && apt-get install --yes git zstd bzip2 ca-certificates && git config --global safe.directory '*'
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
@@ -75,6 +83,10 @@ jobs:
           path: ${{ env.CCACHE_DIR }}
           key: ccache-linux-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: ccache-linux-
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - run: sh packaging/toolchain.sh /usr/local
       - run: sh packaging/test.sh --package
       - run: sh packaging/bundle.sh
       - run: sh packaging/deb.sh
@@ -114,6 +126,10 @@ jobs:
           path: ${{ env.CACHES }}
           key: ccache-windows-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: ccache-windows-
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - run: sudo env "PATH=$PATH" sh packaging/toolchain.sh /usr/local
       - run: sh packaging/windows.sh
       - if: steps.libraries.outputs.cache-hit != 'true'
         uses: actions/cache/save@v5
@@ -122,9 +138,6 @@ jobs:
           key: ${{ steps.libraries.outputs.cache-primary-key }}
       - name: Test under Wine
         run: sh packaging/windows/check.sh
-        env:
-          # It also builds the program for Linux, and a warning that only Ubuntu's g++ has must not stop that.
-          CXXFLAGS: -w
       - run: sudo chmod -R a+rX ~/.cache/maqueta/windows/debian/root
       - uses: actions/cache/save@v5
         with:

@@ -26,9 +26,13 @@ jobs:
       # The thread sanitizer turns the randomization of addresses off, which the default profile forbids.
       options: --init --shm-size 1g --security-opt seccomp=unconfined
     steps:
-      - run: apt-get update && apt-get install --yes git && git config --global safe.directory '*'
+      - run: apt-get update && apt-get install --yes git bzip2 ca-certificates && git config --global safe.directory '*'
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - run: sh packaging/toolchain.sh /usr/local
       - run: ${{ matrix.command }}

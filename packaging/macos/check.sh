@@ -24,7 +24,7 @@ done >"$work/platform.cpp"
 qt=$(pkg-config --variable=includedir Qt6Core)
 
 for target in aarch64-macos.13.0 x86_64-macos.13.0; do
-    zig c++ -target $target -std=c++20 -O0 -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror \
+    zig c++ -target $target -std=c++23 -O0 -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror \
         -I . -I model -isystem "$work" -isystem "$qt" -isystem "$qt/QtCore" -c -o "$work/platform.o" "$work/platform.cpp"
     say "$target: app/platform compiles"
 done

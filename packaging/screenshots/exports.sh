@@ -97,7 +97,7 @@ dot -Tpng -o graphviz.png shop.dot
 keep graphviz graphviz.png
 
 maqueta export --apply example:shop --subject application --to shop.mmd
-npm_add . mermaid@11.12.0 >/dev/null
+npm_add . mermaid@13.0.0 >/dev/null
 {
     echo '<meta charset="utf-8"><pre class="mermaid">'
     sed 's/&/\&amp;/g; s/</\&lt;/g' shop.mmd

@@ -11,15 +11,20 @@ debian_packages="g++-mingw-w64-ucrt64 gcc-mingw-w64-ucrt64 g++ cmake ninja-build
     fonts-inter fonts-jetbrains-mono librsvg2-bin icoutils python3-six unicode-data"
 
 # in_debian COMMAND...: runs it there, in this checkout. Its mounts end with it, so the folder is safe to remove.
+# Its own CMake builds the libraries. Maqueta needs this system's, which it finds in /opt/cmake.
 in_debian() {
     # shellcheck disable=SC2016 # the inner shell fills them in
     as_root unshare --mount sh -ec '
         mount --types proc proc "$0/proc"
         mount --rbind /dev "$0/dev"
         mount --rbind . "$0/src"
+        mkdir -p "$0/opt/cmake"
+        mount --bind "$1" "$0/opt/cmake"
+        shift
         cp /etc/resolv.conf "$0/etc"
         exec chroot "$0" env -i -C /src HOME=/root PATH=/usr/sbin:/usr/bin LC_ALL=C.UTF-8 \
-            CCACHE_COMPILERCHECK=content "$@"' "$debian" MAQUETA_KUBERNETES_MIRROR="${MAQUETA_KUBERNETES_MIRROR-}" "$@"
+            CCACHE_COMPILERCHECK=content "$@"' "$debian" "$(dirname "$(realpath "$(command -v cmake)")")/.." \
+        MAQUETA_KUBERNETES_MIRROR="${MAQUETA_KUBERNETES_MIRROR-}" "$@"
 }
 
 # make_debian [PACKAGE]...: installs that Debian where it is missing, and these packages besides the compilers.

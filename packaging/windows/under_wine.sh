@@ -3,6 +3,7 @@
 set -eu
 . packaging/setup.sh
 . packaging/windows/wine.sh
+PATH=/opt/cmake/bin:$PATH
 
 say "the fingerprints of Linux, and the files and programs of Windows"
 cmake --build --preset windows --target history_tests lessons_tests platform_tests --parallel "$(nproc)"

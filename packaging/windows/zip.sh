@@ -11,6 +11,7 @@ sh packaging/windows/libraries.sh
 build_debians_kubectl() { sh packaging/windows/kubectl.sh sid || sh packaging/windows/kubectl.sh testing; }
 pinned_kubectl_or build_debians_kubectl /opt/windows/kubectl windows-amd64 ||
     die "a package needs kubectl with its licences, and none could be fetched; the reasons are above"
+PATH=/opt/cmake/bin:$PATH
 build_program windows
 cmake --build --preset windows --target maqueta_launcher
 

@@ -3,7 +3,7 @@
 # Replays the recordings that hold other people's texts and therefore lie outside the checkout, in MAQUETA_TEST_DATA. It
 # says "skipped" when that is not set, or kubectl is missing. It fails when a case fails that is not a known difference.
 # The recordings of the controllers lie in the checkout, and have no known differences.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 if(KIND STREQUAL "raft")
     file(GLOB files $ENV{MAQUETA_TEST_DATA}/raft/*/*.txt)
