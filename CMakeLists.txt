@@ -48,8 +48,8 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 # moc needs no library, so it waits for none. The target autogen runs it everywhere, for lint.sh.
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 set(CMAKE_GLOBAL_AUTOGEN_TARGET ON)
-# The moc of Qt 6.4 fails in <chrono> or <concepts> unless it knows libstdc++'s macros. With the compiler's, it is slower.
-set(CMAKE_AUTOMOC_MOC_OPTIONS --include cstddef)
+# moc needs no other header than its own, and would spend its time in those of Qt and libstdc++. This folder has none.
+set(CMAKE_AUTOMOC_INCLUDE_DIRECTORIES ${CMAKE_SOURCE_DIR}/resources)
 set(CMAKE_AUTOMOC_COMPILER_PREDEFINES OFF)
 include(packaging/jobs.cmake)
 include(packaging/libraries.cmake)

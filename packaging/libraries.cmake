@@ -19,13 +19,16 @@ function(maqueta_sources result)
     set(${result} ${files} PARENT_SCOPE)
 endfunction()
 
+# Without optimization, libstdc++ turns its assertions on. A release must behave alike at every level.
+set(unoptimized -O0 $<$<CONFIG:Release>:-D_GLIBCXX_NO_ASSERTIONS>)
+
 # maqueta_optimize(TARGET LEVEL) says how much MAQUETA_QUICK_BUILD optimizes a target:
 #   full   as a package does
 #   light  with -O1, which saves half of the time to compile
 #   none   not at all, which saves two thirds
 function(maqueta_optimize target level)
     if(MAQUETA_QUICK_BUILD AND level STREQUAL "none")
-        target_compile_options(${target} PRIVATE -O0)
+        target_compile_options(${target} PRIVATE ${unoptimized})
     elseif(MAQUETA_QUICK_BUILD AND level STREQUAL "light")
         target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:-O1>)
     else()

@@ -21,7 +21,8 @@ function(maqueta_test_base name headers)
     add_library(${name} STATIC ${CMAKE_CURRENT_BINARY_DIR}/empty.cpp)
     target_include_directories(${name} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
     target_link_libraries(${name} PUBLIC maqueta_options test_options maqueta_qt Qt6::Test ${ARGN})
-    target_compile_options(${name} PUBLIC $<$<OR:$<CONFIG:Release>,$<BOOL:${MAQUETA_QUICK_BUILD}>>:-O0>) # the work is done in the libraries
+    # The work is done in the libraries.
+    target_compile_options(${name} PUBLIC "$<$<OR:$<CONFIG:Release>,$<BOOL:${MAQUETA_QUICK_BUILD}>>:${unoptimized}>")
     # g++ takes a test that is compiled together with others for a header.
     target_compile_options(${name} PUBLIC $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
     target_precompile_headers(${name} PRIVATE ${headers})

@@ -5,13 +5,17 @@ set(sanitized_folders fuzz server session saving)
 # These spend their time in the simulation.
 set(too_long "fuzz/wrong_types|session/(action_commands|captions|drop_preview|lead_ins|lesson|past|reasons|typed_exercises)")
 set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
+# Undefined behaviour ends the program with its stack, but without a message. The preset asan has the messages, and
+# also finds the use of a frame that has returned. Each would take a third more time here.
+set(quick_to_compile -fsanitize-trap=undefined $<$<CXX_COMPILER_ID:GNU>:--param=asan-use-after-return=0>)
+set(asan_options handle_sigill=2:malloc_context_size=6)
 
 # sanitize(NAME LIBRARY PATH... [EXCEPT PATTERN...]) compiles these sources with the options of that library.
 function(sanitize name library)
     maqueta_sources(files ${ARGN})
     add_library(sanitized_${name} OBJECT ${files})
     target_link_libraries(sanitized_${name} PRIVATE ${library})
-    target_compile_options(sanitized_${name} PRIVATE -O0 ${sanitizers})
+    target_compile_options(sanitized_${name} PRIVATE ${unoptimized} ${sanitizers} ${quick_to_compile})
     maqueta_precompile(sanitized_${name} sanitized ${precompiled})
     set(sanitized ${sanitized} sanitized_${name} PARENT_SCOPE)
 endfunction()
@@ -46,6 +50,6 @@ foreach(folder IN LISTS sanitized_folders)
         endif()
         add_test(NAME sanitized/${test} COMMAND ${program} ${CMAKE_MATCH_1})
         set_tests_properties(sanitized/${test} PROPERTIES TIMEOUT 1200 FAIL_REGULAR_EXPRESSION "${ran_nothing}"
-            ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=1200000")
+            ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=1200000;ASAN_OPTIONS=${asan_options}")
     endforeach()
 endforeach()

@@ -105,6 +105,11 @@ void findPlaceholders(const base::Json& value, const base::Json::json_pointer& a
 std::map<std::string, base::Json> placeholdersIn(const base::Json& manifest) {
     std::map<std::string, base::Json> filled;
     findPlaceholders(manifest, base::Json::json_pointer(), filled);
+
+    // A chart leaves the image to its user. A patch does not name it at all.
+    for (const api::Located& container : api::containersOf(manifest))
+        if (container.value.contains("image") && container.text("image").empty())
+            filled[container.pointer + "/image"] = container.text("name");
     return filled;
 }
 

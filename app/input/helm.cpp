@@ -14,6 +14,8 @@
 #include "manifest/read_file.h"
 #include "yaml/yaml.h"
 
+#include <re2/re2.h>
+
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -48,6 +50,14 @@ std::string withoutRemovedVersions(std::string text) {
                                   std::string(question).append("not-served") + quote);
         }
     return text;
+}
+
+// Turns `required "why" VALUE` into `default "unknown" VALUE`.
+std::string withoutRequired(const std::string& text) {
+    static const RE2 call(R"(\brequired\s+("(\\.|[^"\\])*"|`[^`]*`|\(printf[^()]*\)))");
+    std::string lenient = text;
+    RE2::GlobalReplace(&lenient, call, R"(default "unknown")");
+    return lenient;
 }
 
 // A packed chart becomes a folder beside it, which helm reads alike.
@@ -159,6 +169,18 @@ std::optional<fs::path> copyAsServed(const fs::path& chart, const fs::path& into
             !copyFile(file, copy / file.lexically_relative(chart)))
             return std::nullopt;
     return failed ? std::nullopt : std::optional(copy);
+}
+
+bool fillRequiredValues(const fs::path& copy) {
+    std::error_code failed;
+    for (const fs::path& file : filesOfChart(copy, failed)) {
+        if (!manifest::endsIn(file, {".yaml", ".yml", ".tpl", ".txt"})) continue;
+
+        const auto text = platform::readPlainFile(file.string(), largestChart);
+        if (text && !platform::replaceFile(file.string(), withoutRequired(*text), {.sync = false}))
+            return false;
+    }
+    return !failed;
 }
 
 bool isCalledAsHelm(const std::vector<std::string>& words) {

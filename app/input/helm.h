@@ -26,6 +26,9 @@ std::optional<std::filesystem::path> copyAsServed(const std::filesystem::path& c
                                                   const std::filesystem::path& into,
                                                   const std::string& name = "chart");
 
+// Gives each value that a chart's templates require the default "unknown". It changes the files.
+bool fillRequiredValues(const std::filesystem::path& copy);
+
 // The kustomize of older kubectls refuses Helm 4, which renders its charts just as well. So it gets
 // this program as its helm, which answers for the version and passes on the rest.
 bool isCalledAsHelm(const std::vector<std::string>& words);

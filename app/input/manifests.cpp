@@ -91,9 +91,10 @@ base::Result<std::string> build(const fs::path& folder, Builder builder, std::st
 }
 
 // `helm template` knows less of the cluster than `helm install`. Where that shows, it runs again.
-base::Result<std::string> renderChart(const fs::path& chart, InputOptions options,
+base::Result<std::string> renderChart(const fs::path& chart, const InputOptions& given,
                                       const std::stop_token& stop, const platform::HearErrors& hear,
                                       ManifestInput& input) {
+    InputOptions options = given;
     base::Result<std::string> text =
         build(chart, builderFor(FolderKind::HelmChart, options), stop, hear, input);
     if (!text) return text;
@@ -113,12 +114,13 @@ base::Result<std::string> renderChart(const fs::path& chart, InputOptions option
 }
 
 // Nothing is downloaded for a drawing, so empty charts take the place of missing dependencies.
-base::Result<std::string> renderWithStandIns(const fs::path& chart, const InputOptions& options,
+// `chart` is `original` or a copy of it.
+base::Result<std::string> renderWithStandIns(const fs::path& chart, const fs::path& original,
+                                             const InputOptions& options,
                                              const std::stop_token& stop,
                                              const platform::HearErrors& hear,
                                              ManifestInput& input) {
-    std::vector<Dependency> missing =
-        options.adapts ? missingDependenciesOf(chart) : std::vector<Dependency>();
+    std::vector<Dependency> missing = missingDependenciesOf(original);
     if (missing.empty()) return renderChart(chart, options, stop, hear, input);
 
     const platform::TemporaryFolder folder;
@@ -140,7 +142,7 @@ base::Result<std::string> renderWithStandIns(const fs::path& chart, const InputO
                  "this chart cannot be rendered without {names}: run helm dependency build. {why}"),
              names,
              {{"why", base::sentenceOf(text.error())}}},
-            chart.string());
+            original.string());
 
     base::warn(
         input.warnings,
@@ -149,7 +151,33 @@ base::Result<std::string> renderWithStandIns(const fs::path& chart, const InputO
                  "Refusals",
                  "these dependencies are not fetched, and are drawn as dashed boxes: {names}"),
              names},
-            chart.string()));
+            original.string()));
+    return text;
+}
+
+// A drawing needs no tag or password, for which a chart may stop.
+base::Result<std::string> renderForDrawing(const fs::path& chart, const InputOptions& options,
+                                           const std::stop_token& stop,
+                                           const platform::HearErrors& hear, ManifestInput& input) {
+    std::string said;
+    const auto keep = [&](const std::string& piece) { said += piece; };
+    auto text = renderWithStandIns(chart, chart, options, stop, keep, input);
+
+    const platform::TemporaryFolder folder;
+    const bool hasStopped = !text && base::contains(text.error().message, "execution error");
+    const auto copy = hasStopped && folder.isValid() ? copyAsServed(chart, folder.filePath("copy"))
+                                                     : std::nullopt;
+    if (copy && fillRequiredValues(*copy))
+        if (auto filled = renderWithStandIns(*copy, chart, options, stop, keep, input)) {
+            base::warn(input.warnings,
+                       base::refusal({MAQUETA_TEXT("Refusals",
+                                                   "this chart requires values, which are read as "
+                                                   "“unknown”. Give them with --values or --set")},
+                                     chart.string()));
+            return filled;
+        }
+
+    hear(said);
     return text;
 }
 
@@ -218,9 +246,10 @@ base::Result<Objects> readPath(const fs::path& path, const InputOptions& options
                 !links)
                 return links.error();
         const Builder builder = builderFor(kind, options);
-        const base::Result<std::string> text =
-            kind == FolderKind::HelmChart ? renderWithStandIns(folder, options, stop, hear, input)
-                                          : build(folder, builder, stop, hear, input);
+        const auto render = options.adapts ? renderForDrawing : renderChart;
+        const base::Result<std::string> text = kind == FolderKind::HelmChart
+                                                   ? render(folder, options, stop, hear, input)
+                                                   : build(folder, builder, stop, hear, input);
         if (!text) return text.error();
         // Line numbers refer to the program's output, which the user can reproduce.
         const std::string name =

@@ -53,11 +53,45 @@ struct Candidate {
         });
     }
 
-    // They are the usual kind, where variants differ in nothing else.
-    std::ptrdiff_t deployments() const {
+    // They are the usual kinds, where variants differ in nothing else.
+    std::ptrdiff_t scalingWorkloads() const {
         return std::ranges::count_if(workloads, [](const auto& workload) {
-            return api::idOf(workload.second).kind == "Deployment";
+            return api::info(api::idOf(workload.second).kind).workload.scales();
         });
+    }
+
+    bool hasPodsFor(const std::pair<const api::ObjectId, base::Json>& service) const {
+        const base::Json& selector = service.second;
+        return selector.is_object() && !selector.empty() &&
+               std::ranges::any_of(workloads, [&](const auto& workload) {
+                   const base::Json& labels =
+                       api::templateOf(workload.second).at("metadata.labels").value;
+                   return workload.first.first == service.first.ns &&
+                          std::ranges::all_of(selector.items(), [&](const auto& wanted) {
+                              return labels.contains(wanted.key()) &&
+                                     labels[wanted.key()] == wanted.value();
+                          });
+               });
+    }
+
+    // Applied together, one of its Services would lead to the pods of both.
+    bool takesPodsOf(const Candidate& other) const {
+        return std::ranges::any_of(services, [&](const auto& service) {
+            // A store that both bring has one name, and counts among the workloads in common.
+            return !other.services.contains(service.first) && hasPodsFor(service) &&
+                   other.hasPodsFor(service);
+        });
+    }
+
+    bool isEnvironment() const {
+        return !workloads.empty() &&
+               base::isListed(folder.filename().string(),
+                              "dev development prod production qa stage staging uat");
+    }
+
+    bool isVariantOf(const Candidate& other) const {
+        return workloadsInCommonWith(other) > 0 || (isEnvironment() && other.isEnvironment()) ||
+               takesPodsOf(other) || other.takesPodsOf(*this);
     }
 
     // A variant may put another workload behind a Service. A chart or an overlay gives the same
@@ -67,8 +101,7 @@ struct Candidate {
             const auto same = other.services.find(service.first);
             return same != other.services.end() && same->second != service.second;
         };
-        if (workloadsInCommonWith(other) > 0 || std::ranges::any_of(services, leadsElsewhere))
-            return true;
+        if (isVariantOf(other) || std::ranges::any_of(services, leadsElsewhere)) return true;
 
         const auto repeatsImages = [](const Candidate& built, const Candidate& known) {
             const auto isKnown = [&](const std::string& name) {
@@ -84,7 +117,7 @@ struct Candidate {
 void markFragment(Candidate& candidate, const std::vector<Candidate>& all) {
     std::set<std::string> ofVariants;
     for (const Candidate& other : all)
-        if (&other != &candidate && candidate.workloadsInCommonWith(other) > 0)
+        if (&other != &candidate && candidate.isVariantOf(other))
             for (const auto& [id, selector] : other.services) ofVariants.insert(id.name);
     for (const auto& [id, selector] : candidate.services) ofVariants.erase(id.name);
     if (ofVariants.empty()) return;
@@ -268,7 +301,7 @@ private:
             const std::size_t size = each.workloads.size();
             return std::tuple(each.isWanted, 2 * size >= most, !each.isFragment, !each.isBuilt,
                               each.folder == parent, each.folder.filename() == "base", size,
-                              each.deployments());
+                              each.scalingWorkloads());
         });
     }
 

@@ -13647,6 +13647,10 @@
         <source>this variant is drawn. These define its workloads too, and are left out: {others} (--variant NAME takes one of them)</source>
         <translation>se dibuja esta variante. Estas otras también definen sus cargas, y se omiten: {others} (--variant NOMBRE elige una de ellas)</translation>
     </message>
+    <message>
+        <source>this chart requires values, which are read as “unknown”. Give them with --values or --set</source>
+        <translation>este chart exige valores, que se leen como «unknown». Indícalos con --values o --set</translation>
+    </message>
 </context>
 <context>
     <name>Remarks</name>

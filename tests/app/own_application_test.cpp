@@ -4,6 +4,7 @@
 #include "test_program.h"
 
 #include <QDir>
+#include <QStandardPaths>
 
 using maqueta::base::Json;
 using maqueta::tests::Ending;
@@ -158,6 +159,36 @@ private Q_SLOTS:
 
         draw("--apply inn --no-state --to inn.json");
         QCOMPARE(callsIn("inn.json"), "bar>keys?@desk/compose.yaml:5");
+    }
+
+    void theSourcesSayWhoReadsASharedKey() {
+        const QByteArray shared = "envFrom: [{configMapRef: {name: all}}],";
+        const QByteArray secret =
+            "env: [{name: A, valueFrom: {secretKeyRef: {name: own, key: BAR_URL}}}],";
+        writeIn("pub/all.yaml", workload("desk", {}, shared) + workload("bar", {}, shared) +
+                                    workload("cook", {}, secret) + workload("db", "redis:7") +
+                                    "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: all}, "
+                                    "data: {DB_HOST: db, MOOD: calm}}\n");
+        writeIn("pub/bar/main.py", "connect(os.environ['DB_HOST'])\n");
+        writeIn("pub/secret.example",
+                "apiVersion: v1\nmetadata: {}\nstringData:\n  BAR_URL: http://bar:80\n");
+
+        draw("--apply pub --no-state --to pub.json");
+        QCOMPARE(callsIn("pub.json"), "bar>db? cook>bar?@secret.example:4");
+    }
+
+    void aChartIsDrawnWithoutItsRequiredValues() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        for (const QByteArray name : {"ant", "bee"}) {
+            writeIn("nest/" + name + "/Chart.yaml",
+                    "{apiVersion: v2, name: " + name + ", version: 1.0.0}");
+            writeIn("nest/" + name + "/templates/all.yaml",
+                    workload(name, "'{{ .Values.image }}'",
+                             variable("A", "{{ required \"say it\" .Values.a }}")));
+        }
+
+        QVERIFY(draw("--apply nest --no-state --to n.json").errors.contains("requires values"));
+        QVERIFY(read("n.json").contains("default/ant") && read("n.json").contains("default/bee"));
     }
 
     void manyIngressesAreOneWayIn() {

@@ -395,12 +395,12 @@ private Q_SLOTS:
                            figureUnit("shop", "opensearch");
             for (int i = 0; i < senders; ++i)
                 yaml += figureUnit("shop", QStringLiteral("sender%1").arg(i), "jaeger:80");
-            return withCounts(yaml);
+            return DrawnFigure(frameOfManifests(yaml), cluster::Subject::Application);
         };
-        const DrawnFigure few = with(3), many = with(6);
+        const DrawnFigure few = with(6), many = with(90);
         QCOMPARE(few.flaws() + many.flaws(), QString());
         QVERIFY(!few.says("Monitoring") && many.says("Monitoring"));
-        QVERIFY(many.says("called by 6 parts") && many.texts.contains("opensearch") &&
+        QVERIFY(many.says("called by 90 parts") && many.texts.contains("opensearch") &&
                 many.says("No other known call"));
     }
 
@@ -443,13 +443,9 @@ private Q_SLOTS:
         QVERIFY(!with("NodePort").contains("Visitors")); // That port is for its administrators.
     }
 
-    void eachArrowheadHasItsPortUnlessManyShareIt() {
-        const auto chainOf = [](int parts) {
-            return DrawnFigure(frameOfManifests(figureChain("shop", parts)),
-                               cluster::Subject::Application);
-        };
-        QCOMPARE(chainOf(4).texts.count(":80"), 3);
-        QVERIFY(!chainOf(8).texts.contains(":80") && chainOf(8).says("The usual port is 80."));
+    void eachOfAFewArrowheadsHasItsPort() {
+        const DrawnFigure few(frameOfManifests(figureChain("a", 4)), cluster::Subject::Application);
+        QCOMPARE(few.texts.count(":80"), 3);
     }
 
     void aStoryboardKeepsItsPlacesAndTakesItsTimesFromTheModel() {

@@ -51,8 +51,8 @@ private:
 
     // Takes the place if it is free.
     bool put(RulerLabel label) {
-        label.left = std::clamp(label.left, static_cast<double>(in_.scale.left),
-                                in_.scale.right() - label.width);
+        label.left =
+            std::max<double>(in_.scale.left, std::min(label.left, in_.scale.right() - label.width));
         for (const RulerLabel& other : out_)
             if (label.left < other.left + other.width + air &&
                 other.left < label.left + label.width + air)

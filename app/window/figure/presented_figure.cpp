@@ -2,6 +2,7 @@
 
 #include "app/session/questions.h"
 #include "app/window/panels/window_layout.h"
+#include "application/figure/side_file.h"
 #include "views/canvas/canvas_view.h"
 #include "views/export/figure/live_figure_layout.h"
 
@@ -59,12 +60,15 @@ void PresentedFigure::layOut(const views::Frame& frame) {
     // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns what start() makes.
     jobs_.start(
         [frame, figure](Job& job) {
-            return Figure(
-                views::liveBoardOf(views::liveFigureFrame(frame, figure, false), job.cancelled()));
+            return Figure(views::liveBoardOf(
+                views::liveFigureFrame(frame, figure, views::LiveRoom::Presented),
+                job.cancelled()));
         },
         [this, layout = frame.options()](const Figure& board) {
             auto shown = std::make_shared<diagram::LayoutOptions>(layout);
-            if (board) shown->liveFigure = *board;
+            const bool isCorrected = layout.sideFile && !layout.sideFile->layout.empty();
+            if (board && *board && (isCorrected || views::canBePresented(**board)))
+                shown->liveFigure = *board;
             if (graph_) shown_ = std::move(shown);
             isOrdered_ = false;
             workspace_.refresh();

@@ -1,5 +1,6 @@
 #include "application/figure/call_search.h"
 
+#include "api/view/references.h"
 #include "application/figure/tiers.h"
 #include "application/finding/addresses.h"
 #include "base/strings.h"
@@ -47,7 +48,8 @@ bool isGivenAsHost(std::string_view before, std::string_view after) {
     const bool isQuoted = !before.empty() && base::contains(quotes, before.back()) &&
                           after.starts_with(before.back());
     const std::string_view next = base::trimmed(after, "\"'`, ");
-    const bool hasPortNext = next.size() > 1 && base::isDigit(next[0]) && base::isDigit(next[1]);
+    const std::size_t digits = std::min(next.find_first_not_of("0123456789"), next.size());
+    const bool hasPortNext = digits > 1 && (digits == next.size() || !base::isLetter(next[digits]));
     if (isQuoted && hasPortNext) return true;
 
     const std::string_view key = base::trimmed(before, " \t-");
@@ -114,11 +116,14 @@ CallSearch::CallSearch(const Graph& graph) : graph_(graph) {
         // A folder called "redis" or "db" holds the code of a client.
         if (!workload || isKnownStore(node)) continue;
         callIt(node.id.name, node.id);
+        noteMissingKeys(node);
         workloads_[1][stemOfName(imageNameOf(*workload))].insert(node.id);
     }
     for (const Edge& edge : graph.edges) {
         if (edge.type == EdgeType::Calls && !edge.guessed)
             certainCalls_.emplace(edge.from, edge.to);
+        if (const std::string key = sharedKeyOf(edge); !key.empty())
+            sharedKeys_[edge.from].emplace(key, edge.to);
         if (edge.type != EdgeType::Selects) continue;
 
         behind_[edge.from].insert(edge.to);
@@ -126,6 +131,19 @@ CallSearch::CallSearch(const Graph& graph) : graph_(graph) {
     }
     for (const FoundCall& call : graph.foundCalls) outside_.addPublic(call.to.name);
     addShortNames();
+}
+
+void CallSearch::noteMissingKeys(const Node& workload) {
+    if (!workload.manifest) return;
+
+    for (const api::Reference& reference : api::referencesOf(*workload.manifest)) {
+        const Node* source =
+            graph_.find({reference.target.kind, reference.target.ns, reference.target.name});
+        if (source && source->manifest) continue;
+
+        for (const api::Located& key : reference.keys)
+            missingKeys_.emplace(key.text(), workload.id);
+    }
 }
 
 void CallSearch::addShortNames() {
@@ -180,7 +198,10 @@ ObjectId CallSearch::ownerOf(const std::string& path) const {
         if (owner.empty()) owner = workloadNamed(folder);
     if (owner.empty())
         owner = workloadNamed(base::cut(below.substr(below.rfind('/') + 1), '.').first);
-    return owner.empty() ? workloadNamed(top) : owner;
+
+    // A repository may be called after the whole application, and only resemble one of its parts.
+    const ObjectId ofTop = workloadNamed(top);
+    return owner.empty() && lettersOfName(ofTop.name) == lettersOfName(top) ? ofTop : owner;
 }
 
 void CallSearch::read(const std::string& path, std::string_view text) {
@@ -192,6 +213,34 @@ void CallSearch::read(const std::string& path, std::string_view text) {
         isOfSeveral && (base::contains(text, " image:") || base::contains(text, " build:"));
     const FoundCall find{isCompose ? ObjectId() : ownerOf(path), {}, path};
     isManifest ? readCustomObjects(text, find) : readText(text, find);
+    if (isManifest && !missingKeys_.empty()) readMissingKeys(text, find);
+}
+
+// A Secret is often kept out of the manifests, and an example of it lies beside them.
+void CallSearch::readMissingKeys(std::string_view text, FoundCall find) {
+    for (const std::string_view whole : base::split(text, '\n')) {
+        const std::string_view line = base::trimmed(whole);
+        ++find.line;
+        if (isCommentLine(line)) continue;
+
+        for (auto [at, end] = missingKeys_.equal_range(keyOfLine(line)); at != end; ++at) {
+            find.from = at->second;
+            readLine(line, find);
+        }
+    }
+}
+
+void CallSearch::readSharedKeys(std::string_view line, FoundCall find) {
+    const auto keys = sharedKeys_.find(find.from);
+    if (keys == sharedKeys_.end()) return;
+
+    for (const auto& [key, service] : keys->second)
+        if (line.contains(key)) {
+            find.key = key;
+            find.to = service;
+            find.isAddress = true;
+            add(find);
+        }
 }
 
 // The graph has the calls of Kubernetes' own kinds already.
@@ -222,6 +271,7 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
             find.from = line.ends_with(':') ? workloadNamed(line) : ObjectId();
             headingIndent = indent;
         }
+        if (hasOwner) readSharedKeys(line, find);
         readLine(line, find);
     }
 }

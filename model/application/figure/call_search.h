@@ -23,10 +23,13 @@ public:
     std::vector<FoundCall> finds() const;
 
 private:
+    void noteMissingKeys(const Node& workload);
     void addShortNames();
     ObjectId ownerOf(const std::string& path) const;
     void readText(std::string_view text, FoundCall find);
     void readCustomObjects(std::string_view text, FoundCall find);
+    void readMissingKeys(std::string_view text, FoundCall find);
+    void readSharedKeys(std::string_view line, FoundCall find);
     ObjectId workloadNamed(std::string_view name) const;
     ObjectId serviceAt(std::string_view host, const ObjectId& caller) const;
     void readLine(std::string_view line, FoundCall find);
@@ -38,6 +41,10 @@ private:
     std::multimap<std::string, ObjectId, std::less<>> services_; // By name.
     std::map<ObjectId, std::set<ObjectId>> behind_;              // The workloads of each Service.
     std::set<std::pair<ObjectId, ObjectId>> certainCalls_;
+    // Workloads by the keys that they take from a ConfigMap or a Secret that is not there.
+    std::multimap<std::string, ObjectId> missingKeys_;
+    // For each workload, the keys of shared settings that it may read, with the Services in them.
+    std::map<ObjectId, std::set<std::pair<std::string, ObjectId>>> sharedKeys_;
     OutsideNames outside_;
     // Indexed by lettersOfName() and by stemOfName(). The last two have the names without a prefix
     // that most share, as a figure shows them.

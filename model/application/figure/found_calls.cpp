@@ -29,10 +29,38 @@ Edge edgeOf(const FoundCall& call, const ObjectId& target) {
     return edge;
 }
 
+void dropRefutedGuesses(Graph& graph) {
+    auto services = servicesByWorkload(graph);
+    std::set<std::string> namedKeys;
+    std::set<Ends> found;
+    for (const FoundCall& call : graph.foundCalls) {
+        if (call.file.empty()) continue;
+
+        namedKeys.insert(call.key);
+        found.emplace(call.from, call.to);
+        for (const ObjectId& service : services[call.to]) found.emplace(call.from, service);
+    }
+
+    std::erase_if(graph.edges, [&](const Edge& edge) {
+        const std::string key = sharedKeyOf(edge);
+        return !key.empty() && namedKeys.contains(key) && !found.contains({edge.from, edge.to});
+    });
+}
+
 } // namespace
+
+std::string sharedKeyOf(const Edge& edge) {
+    const bool isShared = edge.origin == EdgeOrigin::ConfigMap || edge.origin == EdgeOrigin::Secret;
+    if (edge.type != EdgeType::Calls || !edge.guessed || !isShared) return {};
+
+    for (const auto& [name, value] : edge.found.fields)
+        if (name == "key") return value;
+    return {};
+}
 
 base::Json toJson(const FoundCall& call) {
     base::Json json{{"from", call.from.text()}, {"file", call.file}, {"line", call.line}};
+    if (call.outside == Outside::No && !call.key.empty()) json["key"] = call.key;
     switch (call.outside) {
     case Outside::No: json["to"] = call.to.text(); break;
     case Outside::Store: json["store"] = call.to.name; break;
@@ -51,6 +79,7 @@ std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls,
     for (const base::Json& json : calls) {
         const api::Located saved{json};
         FoundCall call{ids[saved.text("from")], ids[saved.text("to")], saved.text("file")};
+        call.key = saved.text("key");
         if (const base::Json& line = saved.at("line").value; line.is_number_integer())
             call.line = line.get<std::size_t>();
 
@@ -67,6 +96,8 @@ std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls,
 
 void addFoundCalls(Graph& graph) {
     if (graph.foundCalls.empty()) return;
+    dropRefutedGuesses(graph);
+
     auto services = servicesByWorkload(graph);
     std::set<Ends> known;
     for (const Edge& edge : graph.edges)

@@ -215,6 +215,7 @@ public:
                      (gap.starts_with('=') && !query) || word.ends_with(':'));
             if (query) hint_ = hintOf(word.substr(word.find('?')));
             if (gap.find_first_of(";|&") != nowhere) client_ = false;
+            if (gap.contains('|')) hint_ = Hint::None; // As in the pattern "a-service|b".
             inList_ = goesOn;
             at = next;
         }

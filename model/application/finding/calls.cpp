@@ -327,6 +327,7 @@ private:
         // A bare name adds nothing to a call that is known with its port.
         if (address.port == 0 && asked_.contains({edge.from, edge.to})) return;
         edge.guessed = mention.isGuess || mayIgnore(caller, mention, called);
+        if (edge.guessed && isKnownStore(caller.node)) return; // It takes only its password there.
         if (mention.isGuess) edge.origin = EdgeOrigin::Search;
         if (!edge.guessed) asked_.emplace(edge.from, edge.to);
         judge(caller, behind, port ? *port : ServicePort{.target = std::to_string(edge.port)},

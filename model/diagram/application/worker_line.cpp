@@ -60,8 +60,12 @@ WorkerLine workerLineOf(const cluster::Picture& picture, const LayoutOptions& op
     const double name = labelWidth(network, lineWords, Typeface::Bold) + aroundName;
     const auto importance = [&](std::uint32_t i) {
         const bool hasLitPod = isLit && std::ranges::any_of(table->on(i), isLit);
-        return int(std::max(importanceOf(picture.machines[i], options.toldMachines),
-                            hasLitPod ? Importance::Marked : Importance::Plain));
+        const Importance rank = importanceOf(picture.machines[i], options.toldMachines);
+
+        // A control plane's taint is no news, and it has hardly more than the pods of DaemonSets.
+        if (!picture.machines[i].spec.servesPods() && !hasLitPod && rank < Importance::Failed)
+            return -1;
+        return int(std::max(rank, hasLitPod ? Importance::Marked : Importance::Plain));
     };
     const auto widthOf = [&](std::uint32_t i) {
         return betweenStrips + widthOfStrip(factsInLine(picture, options, i),

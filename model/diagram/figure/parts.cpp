@@ -181,6 +181,20 @@ private:
         home_[plan.key] = *apiServer_;
     }
 
+    // Some applications open a node port for every Service. A saved figure keeps their boxes.
+    bool isSpareNodePort(const application::Node& service) const {
+        constexpr std::ptrdiff_t mostBoxes = 3;
+        const auto isNodePort = [](const application::Node& node) {
+            return node.as<application::Service>() &&
+                   node.as<application::Service>()->type == "NodePort";
+        };
+        const auto& side = survey_.options().sideFile;
+        if (side && side->layout.boxes.contains(application::entryIdOf(service.id).text()))
+            return false;
+
+        return isAsked(service.id) && std::ranges::count_if(graph_.nodes, isNodePort) > mostBoxes;
+    }
+
     // A node port of a database is for its administrators, and no way in.
     void addServicesOf(const Plan& plan) {
         const std::size_t own = out_.parts.size() - 1;
@@ -188,7 +202,8 @@ private:
             home_[service->id.text()] = own;
             if (application::tierOf(*service) != application::Tier::Entry) continue;
             if (const std::string& type = service->as<application::Service>()->type;
-                type == "NodePort" && application::isKnownStore(*plan.main)) {
+                type == "NodePort" &&
+                (application::isKnownStore(*plan.main) || isSpareNodePort(*service))) {
                 out_.parts[own].facts.push_back(type);
                 continue;
             }

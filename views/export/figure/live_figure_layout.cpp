@@ -9,8 +9,15 @@ namespace maqueta::views {
 namespace {
 
 constexpr QSize usualFilmSize{960, 600};
-constexpr diagram::Point roomInFilm{900, 420}; // Above the workers and the caption.
-constexpr double heightInPanel = 340;          // Two panels fit a page.
+constexpr diagram::Point roomInFilm{900, 420};  // Above the workers and the caption.
+constexpr double heightInPanel = 340;           // Two panels fit a page.
+constexpr diagram::Point roomOnSlide{904, 370}; // Enlarged to a slide, its 13 px become 18.
+
+diagram::Point pageOf(LiveRoom room) {
+    constexpr diagram::Point forBadgesAndRemark{20, 48};
+    if (room == LiveRoom::Panel) return {infoOf(Page::A4).width - 5 * figureMargin, heightInPanel};
+    return room == LiveRoom::Film ? roomInFilm : roomOnSlide - forBadgesAndRemark;
+}
 
 QSize filmSizeFor(const diagram::Board& figure) {
     constexpr double leastScale = 0.85, mostGrowth = 2;
@@ -20,7 +27,7 @@ QSize filmSizeFor(const diagram::Board& figure) {
 
 } // namespace
 
-Frame liveFigureFrame(const Frame& frame, FigureOptions figure, bool isPanel) {
+Frame liveFigureFrame(const Frame& frame, FigureOptions figure, LiveRoom room) {
     figure.kind = Figure::View;
     figure.state = figure.split = false;
     if (figure.detail == application::Detail::Full) figure.detail = application::Detail::Normal;
@@ -28,12 +35,16 @@ Frame liveFigureFrame(const Frame& frame, FigureOptions figure, bool isPanel) {
 
     diagram::LayoutOptions layout = still.options();
     if (layout.sideFile->layout.empty() && layout.arrangement.empty()) {
-        layout.fillsPage = !isPanel;
-        layout.pageWidth = isPanel ? infoOf(Page::A4).width - 5 * figureMargin : roomInFilm.x;
-        layout.pageHeight = isPanel ? heightInPanel : roomInFilm.y;
+        layout.fillsPage = room != LiveRoom::Panel;
+        layout.pageWidth = pageOf(room).x;
+        layout.pageHeight = pageOf(room).y;
     }
     still.layout = std::make_shared<const diagram::LayoutOptions>(std::move(layout));
     return still;
+}
+
+bool canBePresented(const diagram::Board& figure) {
+    return figure.bounds.w <= roomOnSlide.x && figure.bounds.h <= roomOnSlide.y;
 }
 
 std::shared_ptr<const diagram::Board> liveBoardOf(const Frame& still,
@@ -48,8 +59,8 @@ std::shared_ptr<const diagram::Board> liveBoardOf(const Frame& still,
 void fixLiveFigure(const Frame& frame, PictureOptions& options) {
     if (!options.liveFigure) return;
 
-    const auto board =
-        liveBoardOf(liveFigureFrame(frame, *options.liveFigure, options.isOwnFigure()));
+    const auto board = liveBoardOf(liveFigureFrame(
+        frame, *options.liveFigure, options.isOwnFigure() ? LiveRoom::Panel : LiveRoom::Film));
     if (options.film && options.size.isEmpty())
         options.size = board ? filmSizeFor(*board) : usualFilmSize;
     if (!board) return;

@@ -7,9 +7,13 @@
 
 namespace maqueta::views {
 
+enum class LiveRoom : std::uint8_t { Film, Panel, Presented }; // A panel is a storyboard's.
+
 // Returns what liveBoardOf() needs. A layout that the user has corrected stays as it is. Otherwise
-// the figure takes the shape of a screen, or with `isPanel` that of a storyboard's panel.
-Frame liveFigureFrame(const Frame& frame, FigureOptions figure, bool isPanel);
+// the figure takes the shape of its room.
+Frame liveFigureFrame(const Frame& frame, FigureOptions figure, LiveRoom room);
+// Returns whether a presented slide holds the figure with letters that a class can read.
+bool canBePresented(const diagram::Board& figure);
 // It works on any thread. Returns null when there is nothing to draw.
 std::shared_ptr<const diagram::Board> liveBoardOf(const Frame& still,
                                                   const std::atomic<bool>* stop = nullptr);
