@@ -36,9 +36,10 @@ say "clang-format"
 find app model views tests packaging/precompiled.h \( -name '*.cpp' -o -name '*.h' \) -exec clang-format --dry-run --Werror {} + || found=1
 
 tidy=$(command -v clang-tidy-22)
-# clang-tidy reads only the precompiled headers of its own version of clang.
+# clang-tidy reads only the precompiled headers of its own version of clang. Boost 1.81 uses what C++23 has
+# deprecated, and clang reports that. The build reports our own such calls.
 clang=$(dirname "$(realpath "$tidy")")/clang++
-cmake --fresh --preset tidy -DCMAKE_CXX_COMPILER="$clang"
+cmake --fresh --preset tidy -DCMAKE_CXX_COMPILER="$clang" -DCMAKE_CXX_FLAGS=-Wno-deprecated-declarations
 
 findings=build/tidy/findings.log
 

@@ -70,6 +70,7 @@ of 12 or less. `--only grow` selects all of them:
   grow_visitors                       20 visitors per second for 1 and 10 hours
   grow_writes                         200 and 2,000 client writes, including saving
   grow_config_maps, grow_policies     1,000 and 10,000 ConfigMaps; 100 and 1,000 NetworkPolicies
+  grow_workloads                      40 and 400 Deployments, each with a Service
 
 These use a window of 1920x1080 pixels with software rendering:
 

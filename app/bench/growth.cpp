@@ -148,6 +148,22 @@ Work configMapsWork(int times) {
     return work;
 }
 
+Work workloadsWork(int times) {
+    Work work{.shownAt = "/pods/Running", .least = std::int64_t{40} * times};
+    for (int i = 0; i < 40 * times; ++i) {
+        const std::string name = "part-" + std::to_string(i);
+        const Json labels{{"app", name}};
+        Json spec = webReplicas(1);
+        spec["selector"]["matchLabels"] = spec["template"]["metadata"]["labels"] = labels;
+
+        work.objects.push_back(objectWithSpec("apps/v1", "Deployment", name, std::move(spec)));
+        work.objects.push_back(
+            objectWithSpec("v1", "Service", name,
+                           {{"selector", labels}, {"ports", Json::array({{{"port", 80}}})}}));
+    }
+    return work;
+}
+
 Work policiesWork(int times) {
     Work work = visitorsWork(1, 600);
     Json spec = {{"podSelector", {{"matchLabels", {{"app", "web"}}}}}};
@@ -226,6 +242,7 @@ constexpr auto growthRows = std::to_array<Bench>({
     {"grow_writes", growth<writesWork>},
     {"grow_config_maps", growth<configMapsWork>},
     {"grow_policies", growth<policiesWork>},
+    {"grow_workloads", growth<workloadsWork>},
 });
 
 } // namespace

@@ -109,7 +109,7 @@ std::map<std::string, base::Json> placeholdersIn(const base::Json& manifest) {
     // A chart leaves the image to its user. A patch does not name it at all.
     for (const api::Located& container : api::containersOf(manifest))
         if (container.value.contains("image") && container.text("image").empty())
-            filled[container.pointer + "/image"] = container.text("name");
+            filled[container.pointer + "/image"] = api::idOf(manifest).name;
     return filled;
 }
 

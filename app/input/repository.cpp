@@ -87,8 +87,10 @@ private:
 
     void tell(const Variants& choice) {
         input_.variants.insert(lastNameOf(choice.chosen));
+        std::vector<std::string> others;
         for (const std::filesystem::path& other : choice.others)
-            input_.variants.insert(lastNameOf(other));
+            if (!base::isAmong(lastNameOf(other), others)) others.push_back(lastNameOf(other));
+        input_.variants.insert(others.begin(), others.end());
         if (input_.chosenVariant.empty()) input_.chosenVariant = lastNameOf(choice.chosen);
 
         warn(
@@ -99,7 +101,7 @@ private:
                  : MAQUETA_TEXT("Refusals", "this variant is drawn. These define its workloads "
                                             "too, and are left out: {others} (--variant NAME takes "
                                             "one of them)"),
-             {{"others", base::joined(choice.others, ", ", lastNameOf)}}},
+             {{"others", base::joined(others, ", ")}}},
             choice.chosen);
     }
 

@@ -305,8 +305,10 @@ int draw(const HeadlessPlan& plan, ExportRun& run, ExportWish& wish,
     document.cursor = std::min(history.now(), run.cursor.value_or(history.now()));
     views::ExportSource source = sourceOf(document, history, wish);
 
-    // Manifests alone have no notes, and their figure needs no film.
-    if (run.isDesign) {
+    // Manifests have no notes, and neither they nor their figure need a film.
+    const bool isOfManifests =
+        !wish.chart && views::infoOf(wish.format).nature == views::Nature::Objects;
+    if (run.isDesign || isOfManifests) {
         source.frame.picture =
             std::make_shared<const cluster::Picture>(cluster::pictureOf(history.world()));
         putApplication(source, history);

@@ -96,6 +96,12 @@ base::Status settle(ExportRun& run, const HeadlessPlan& plan, views::FigureOptio
     return {};
 }
 
+void tellOfAssumed(const std::vector<std::string>& images) {
+    if (images.empty()) return;
+    print(stderr, "These images do not get ready in the model, and are assumed to work: %s\n",
+          base::joined(images, ", ").c_str());
+}
+
 std::string busiestWorkerOf(const cluster::Picture& now) {
     const auto busiest =
         std::ranges::max_element(now.machines, {}, [&](const cluster::MachinePicture& machine) {
@@ -139,11 +145,7 @@ base::Result<ExportRun> runForExport(HeadlessPlan& plan, ExportWish& wish,
     const bool applies = !plan.toDraw.empty(), isScripted = !plan.script.file.empty();
     const bool settles = applies && plan.file.empty() && !isScripted && !length &&
                          (wish.options.subject == cluster::Subject::Application || wish.lose);
-    if (settles && wish.lose)
-        if (const auto images = assumeWhatIsLacking(plan); !images.empty())
-            print(stderr,
-                  "These images do not get ready in the model, and are assumed to work: %s\n",
-                  base::joined(images, ", ").c_str());
+    if (settles && wish.lose) tellOfAssumed(assumeWhatIsLacking(plan));
 
     ExportRun run{beginHistory(plan).value()};
     run.isDesign = settles && wish.options.isPaperBoard() && !wish.lose;

@@ -51,6 +51,16 @@ std::string namespaceOfContext(const std::string& kubeconfig) {
     return "default";
 }
 
+void addMirrorPods(const api::ClusterView& view, cluster::Picture& picture) {
+    for (const cluster::PodPicture& pod : picture.pods) {
+        if (!isMirror(pod, picture)) continue;
+
+        const api::ObjectId id{"Pod", pod.ns, pod.name};
+        if (std::ranges::count(picture.records, id, &cluster::RecordPicture::id) == 0)
+            picture.records.push_back(cluster::recordPictureOf(id, false, view, picture));
+    }
+}
+
 } // namespace
 
 const std::string& TypedRecords::contextNamespaceIn(const cluster::World& world) {
@@ -70,13 +80,7 @@ void TypedRecords::addTo(cluster::Picture& picture, const cluster::World& world,
     for (const api::ObjectId& id : director.typedEarlierAt(movie))
         if (id.kind != "Node")
             records.push_back(cluster::recordPictureOf(id, false, view, picture));
-    for (const cluster::PodPicture& pod : picture.pods) {
-        if (!isMirror(pod, picture)) continue;
-
-        const api::ObjectId id{"Pod", pod.ns, pod.name};
-        if (std::ranges::count(records, id, &cluster::RecordPicture::id) == 0)
-            records.push_back(cluster::recordPictureOf(id, false, view, picture));
-    }
+    addMirrorPods(view, picture);
     if (!records.empty()) picture.contextNamespace = contextNamespaceIn(world);
 
     for (const auto& story : director.storiesAt(movie)) {

@@ -231,6 +231,12 @@ void assumeWhatLostFiles(cluster::SavedMachine& machine, cluster::SavedState& st
     }
 }
 
+void fillKubeconfigs(shell::Tree& files, const std::string& address) {
+    for (const std::string name : {"scheduler", "controller-manager"})
+        if (const std::string path = "/etc/kubernetes/" + name + ".conf"; files.find(path))
+            node::putFile(files, path, node::componentKubeconfig(address, "system:kube-" + name));
+}
+
 // Machines had no disk of their own size, no unit for the kubelet, and empty kubeconfigs. Nothing
 // read the certificates, so some were not there.
 void addKubeletFiles(cluster::SavedState& state) {
@@ -253,16 +259,9 @@ void addKubeletFiles(cluster::SavedState& state) {
 
         const shell::Tree before = files;
         node::resetKubeletFiles(files, {machine.spec.name, server});
-        for (const auto& [path, file] : before.files()) {
-            if (path == node::kubeletKubeconfigPath) continue;
-
-            files.put(path, file);
-            for (const std::string name : {"scheduler", "controller-manager"})
-                if (path == "/etc/kubernetes/" + name + ".conf")
-                    node::putFile(
-                        files, path,
-                        node::componentKubeconfig(machine.ip.text(), "system:kube-" + name));
-        }
+        for (const auto& [path, file] : before.files())
+            if (path != node::kubeletKubeconfigPath) files.put(path, file);
+        fillKubeconfigs(files, machine.ip.text());
     }
 }
 

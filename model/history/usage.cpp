@@ -266,6 +266,12 @@ std::size_t Usage::points() const {
 }
 
 void Usage::sample(const cluster::World& world) {
+    // A sample visits every track, so a large cluster is sampled less often while it changes.
+    constexpr std::int64_t tracksForOneSecond = 500;
+    const Points& whole = of("Cluster", {}, {});
+    const sim::Duration pause = sim::seconds(std::ssize(*tracks_) / tracksForOneSecond);
+    if (!whole.empty() && world.now() - whole.back().at < pause) return;
+
     const store::Root root = world.storeRoot();
     const std::uint64_t stamp = usageStamp(world, root);
     if (std::exchange(stamp_, stamp) == stamp) return;

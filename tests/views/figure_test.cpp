@@ -400,8 +400,7 @@ private Q_SLOTS:
         const DrawnFigure few = with(6), many = with(90);
         QCOMPARE(few.flaws() + many.flaws(), QString());
         QVERIFY(!few.says("Monitoring") && many.says("Monitoring"));
-        QVERIFY(many.says("called by 90 parts") && many.texts.contains("opensearch") &&
-                many.says("No other known call"));
+        QVERIFY(many.says("called by 90 parts") && many.says("No other known call"));
     }
 
     void namesakesCountAsTwoCallers() {

@@ -224,7 +224,8 @@ void EditorConnections::light() {
 }
 
 void EditorConnections::setMoment(const Moment& moment) {
-    controls_->setVisible(onBoard() && !moment.frame.teaches);
+    const bool showsFigure = workspace_.canvas->currentFrame().options().liveFigure != nullptr;
+    controls_->setVisible(onBoard() && !moment.frame.teaches && !showsFigure);
     if (onBoard()) controls_->setState(moment.frame);
 }
 

@@ -322,16 +322,27 @@ private:
         // A program is told its own address so that it can give it to others.
         if (mention.origin != EdgeOrigin::Annotation && base::isAmong(&caller, behind)) return;
         if (!port && !open && !anyPort) return addMissingPort(caller, mention, called);
+        addCall(caller, mention, called, port);
+    }
+
+    // `port` is null where the Service passes any port on.
+    void addCall(const Entry& caller, const Mention& mention, const Entry& called,
+                 const ServicePort* port) {
+        const Address& address = mention.address;
         Edge edge{EdgeType::Calls, caller.node.id, called.node.id, port ? port->port : address.port,
                   mention.origin,  mention.found};
         // A bare name adds nothing to a call that is known with its port.
         if (address.port == 0 && asked_.contains({edge.from, edge.to})) return;
         edge.guessed = mention.isGuess || mayIgnore(caller, mention, called);
-        if (edge.guessed && isKnownStore(caller.node)) return; // It takes only its password there.
+
+        // A ready-made server takes only its password from the settings of the application.
+        const bool isReadyMade = isKnownStore(caller.node) || isMonitor(caller.node);
+        if (edge.guessed && !mention.isGuess && isReadyMade) return;
+
         if (mention.isGuess) edge.origin = EdgeOrigin::Search;
         if (!edge.guessed) asked_.emplace(edge.from, edge.to);
-        judge(caller, behind, port ? *port : ServicePort{.target = std::to_string(edge.port)},
-              edge);
+        judge(caller, findings_.selectedBy(called),
+              port ? *port : ServicePort{.target = std::to_string(edge.port)}, edge);
         findings_.add(std::move(edge));
     }
 

@@ -26,17 +26,22 @@ bool hasPartCalled(const FigureParts& figure, const std::string& name) {
     });
 }
 
-// A name stays whole where its short form would be another part's, too.
-std::string shortenNames(const Survey& survey, FigureParts& figure, const Workloads& workloads) {
-    const auto nameOf = [](FigurePart& part) -> std::string& {
-        return part.role == FigurePart::Role::Entry ? part.facts.back() : part.name;
-    };
-    // Nobody has chosen the name under which a chart is rendered.
+std::string& shownNameOf(FigurePart& part) {
+    return part.role == FigurePart::Role::Entry ? part.facts.back() : part.name;
+}
+
+// Nobody has chosen the name under which a chart is rendered.
+void dropReleaseName(FigureParts& figure) {
     constexpr std::string_view release = "release-name-";
     for (FigurePart& part : figure.parts)
-        if (std::string& name = nameOf(part);
+        if (std::string& name = shownNameOf(part);
             name.starts_with(release) && !hasPartCalled(figure, name.substr(release.size())))
             name.erase(0, release.size());
+}
+
+// A name stays whole where its short form would be another part's, too.
+std::string shortenNames(const Survey& survey, FigureParts& figure, const Workloads& workloads) {
+    dropReleaseName(figure);
 
     std::vector<std::string> names;
     for (const FigurePart* part : workloads) names.push_back(part->name);
@@ -55,9 +60,9 @@ std::string shortenNames(const Survey& survey, FigureParts& figure, const Worklo
     std::map<std::string, std::set<std::string>> longNames;
     for (FigurePart& part : figure.parts)
         if (part.role != FigurePart::Role::Missing)
-            longNames[shortOf(nameOf(part))].insert(nameOf(part));
+            longNames[shortOf(shownNameOf(part))].insert(shownNameOf(part));
     for (FigurePart& part : figure.parts) {
-        std::string& name = nameOf(part);
+        std::string& name = shownNameOf(part);
         const std::size_t owners = part.role == FigurePart::Role::Missing ? 0 : 1;
         if (longNames[shortOf(name)].size() == owners && !base::contains(name, '.'))
             name = shortOf(name);

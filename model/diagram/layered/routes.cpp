@@ -101,11 +101,16 @@ void partAtJunctions(const Input& input, std::vector<Route>& routes) {
         }
 
     for (const auto& [x, y, upright] : turns) {
-        std::vector<std::size_t> left, joined;
-        for (const std::size_t l : upright ? atX[x] : atY[y])
-            if (runsThrough(routes[l].road, {x, y}, upright)) left.push_back(l);
-        for (const std::size_t l : upright ? atY[y] : atX[x])
-            if (runsThrough(routes[l].road, {x, y}, !upright)) joined.push_back(l);
+        const Point turn{x, y};
+        const auto runningThrough = [&](bool isUpright) {
+            std::vector<std::size_t> found;
+            std::ranges::copy_if(
+                isUpright ? atX[turn.x] : atY[turn.y], std::back_inserter(found),
+                [&](std::size_t l) { return runsThrough(routes[l].road, turn, isUpright); });
+            return found;
+        };
+        const std::vector<std::size_t> left = runningThrough(upright),
+                                       joined = runningThrough(!upright);
 
         bool misleads = false;
         for (const std::size_t one : left)

@@ -145,6 +145,18 @@ private Q_SLOTS:
         QVERIFY(canvas()->viewport()->rect().intersects(rectOf(web_)));
     }
 
+    void presentingShowsTheFigureAndKeepsTheCardsPlaces() {
+        const Places before = board().places;
+        stage_.trigger("present");
+        QTRY_VERIFY_WITH_TIMEOUT(board().isLive, tests::waitMs);
+        stage_.goTo(stage_.picture().now + sim::seconds(10));
+        stage_.settle();
+
+        stage_.trigger("present");
+        QTRY_VERIFY_WITH_TIMEOUT(!board().isLive, tests::waitMs);
+        QCOMPARE(movedSince(before), QStringList());
+    }
+
     void anArrowSaysWhatItWritesAndThenWritesIt() {
         cluster::EditObjects shown;
         QObject listener;

@@ -52,8 +52,9 @@ void addWorkerLine(SceneItems& items, const diagram::LayoutOptions& options) {
     if ((scene.board()->onPaper && !scene.board()->isLive) || seen.isEmpty()) return;
 
     const double unit = scene.unitOfWorkerLine(), scale = scene.look().scale;
+    const bool hasControls = scene.hasControls() && !scene.board()->isLive;
     const double controls =
-        scene.hasControls() ? boardControlsWidthIn(seen.width() * scale) / scale : margin * unit;
+        hasControls ? boardControlsWidthIn(seen.width() * scale) / scale : margin * unit;
     std::function<bool(std::uint32_t)> isLit;
     if (!scene.marks().selected.isEmpty())
         isLit = [&](std::uint32_t pod) { return scene.lights(scene.picture().pods[pod], true); };

@@ -77,7 +77,7 @@ void BoardEdits::moveUnits(const CardMoves& moves) {
 }
 
 void BoardEdits::tidyUp() {
-    if (!scene().board()) return;
+    if (!scene().board() || scene().board()->isLive) return;
     diagram::LayoutOptions options = scene().frame().options();
     options.positions.clear();
     CardMoves moves;
@@ -93,8 +93,9 @@ void BoardEdits::settle() {
     report();
 }
 
+// The places of a presented figure are not those of the cards.
 void BoardEdits::report() {
-    if (!scene().board() || scene().isArranging()) return;
+    if (!scene().board() || scene().board()->isLive || scene().isArranging()) return;
     const std::map<std::string, diagram::Point>& kept = scene().frame().options().positions;
     std::map<std::string, diagram::Point> places = scene().board()->places;
     // A unit that makes way for the words of a problem returns when that is mended.
