@@ -3,6 +3,7 @@
 #include "api/codec/parts.h"
 #include "api/view/cluster_view.h"
 #include "node/inside/volume_names.h"
+#include "picture/pod_table.h"
 #include "yaml/yaml.h"
 
 #include <algorithm>
@@ -52,7 +53,10 @@ std::string namespaceOfContext(const std::string& kubeconfig) {
 }
 
 void addMirrorPods(const api::ClusterView& view, cluster::Picture& picture) {
-    for (const cluster::PodPicture& pod : picture.pods) {
+    // A mirror pod is a run of its own, and reading every pod of a large cluster takes long.
+    const auto table = cluster::podTableOf(picture);
+    for (const cluster::PodRun& run : table->runs()) {
+        const cluster::PodPicture& pod = picture.pods[run.first];
         if (!isMirror(pod, picture)) continue;
 
         const api::ObjectId id{"Pod", pod.ns, pod.name};

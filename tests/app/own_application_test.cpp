@@ -207,6 +207,18 @@ private Q_SLOTS:
         QVERIFY(read("doors.svg").contains("*.farm") && !read("doors.svg").contains("dog.farm"));
     }
 
+    void aSplitFigureBeginsWithItsGroups() {
+        QByteArray all;
+        for (char ns = 'a'; ns < 'n'; ++ns)
+            for (const char* name : {"ant", "bee", "cow"})
+                all += workload(name).replace(
+                    "metadata: {name:", "metadata: {namespace: " + QByteArray(2, ns) + ", name:");
+        write("teams.yaml", all);
+
+        draw("--apply teams.yaml --no-state --split --to teams.svg");
+        QCOMPARE(read("teams.svg").count(">3 parts<"), 13);
+    }
+
     void everyExportAdaptsAndNoneIsEmpty() {
         write("old.yaml", workload("web").replace("apps/v1", "extensions/v1beta1"));
         for (const char* rest : {"--subject workloads --to a.svg", "--to a.yaml",

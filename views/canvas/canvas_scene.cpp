@@ -172,6 +172,7 @@ diagram::Room CanvasScene::room() const {
 diagram::LayoutOptions CanvasScene::layoutOptions() const {
     diagram::LayoutOptions options = frame_.options();
     static_cast<diagram::ViewState&>(options) = view_;
+    options.larger = frame_.options().larger; // A page asks for an overview so.
     options.compared = frame_.compared;
     options.whatIf = frame_.whatIf;
     options.controls = look_.controls;

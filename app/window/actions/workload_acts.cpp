@@ -48,9 +48,16 @@ bool isPodOf(const Part& part, const cluster::PodPicture& pod) {
 
 std::shared_ptr<const cluster::Assumption> assumptionIn(const cluster::Picture* now,
                                                         const Part& part) {
-    if (now)
-        for (const cluster::PodPicture& pod : now->pods)
-            if (pod.assumption && isPodOf(part, pod)) return pod.assumption;
+    if (!now) return nullptr;
+
+    const auto* own = now->pod(part.object.ns.toStdString(), part.object.name.toStdString());
+    if (own && isPodOf(part, *own)) return own->assumption;
+
+    const auto table = cluster::podTableOf(*now);
+    for (const cluster::PodRun& run : table->runs())
+        if (const cluster::PodPicture& pod = now->pods[run.first];
+            pod.assumption && isPodOf(part, pod))
+            return pod.assumption;
     return nullptr;
 }
 

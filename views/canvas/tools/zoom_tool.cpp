@@ -143,7 +143,7 @@ bool ZoomTool::hasGainedRoom() const {
 }
 
 bool ZoomTool::keepBoardInSight() {
-    if (!scene().board() || hasGainedRoom()) return false;
+    if (!scene().board() || scene().board()->isLive || hasGainedRoom()) return false;
     const QRectF room = view().roomForBoard().adjusted(-1, -1, 1, 1);
     const QRectF all = toQt(scene().layout().bounds);
     if (all.width() > room.width() || all.height() > room.height()) return false;
