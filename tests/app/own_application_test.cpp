@@ -211,8 +211,9 @@ private Q_SLOTS:
         QByteArray all;
         for (char ns = 'a'; ns < 'n'; ++ns)
             for (const char* name : {"ant", "bee", "cow"})
-                all += workload(name).replace(
-                    "metadata: {name:", "metadata: {namespace: " + QByteArray(2, ns) + ", name:");
+                all += workload(name, {}, variable("A", "http://cow"))
+                           .replace("metadata: {name:",
+                                    "metadata: {namespace: " + QByteArray(2, ns) + ", name:");
         write("teams.yaml", all);
 
         draw("--apply teams.yaml --no-state --split --to teams.svg");
