@@ -95,9 +95,10 @@ endif()
 if(MAQUETA_MIMALLOC)
     find_package(mimalloc REQUIRED)
 endif()
-# A package runs on systems whose libstdc++ is older than its compiler.
+# A package runs on systems whose libstdc++ is older than its compiler. Qt keeps the system's, so the two must not
+# see each other's symbols.
 if(MAQUETA_OWN_LIBSTDCXX AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
-    add_link_options(-static-libstdc++)
+    add_link_options(-static-libstdc++ LINKER:--exclude-libs,libstdc++.a)
     set(cxx_library -l:libstdc++.a)
 else()
     set(cxx_library stdc++)

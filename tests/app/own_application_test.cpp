@@ -209,7 +209,7 @@ private Q_SLOTS:
 
     void aSplitFigureBeginsWithItsGroups() {
         QByteArray all;
-        for (char ns = 'a'; ns < 'n'; ++ns)
+        for (char ns = 'a'; ns < 'z'; ++ns)
             for (const char* name : {"ant", "bee", "cow"})
                 all += workload(name, {}, variable("A", "http://cow"))
                            .replace("metadata: {name:",
@@ -217,7 +217,7 @@ private Q_SLOTS:
         write("teams.yaml", all);
 
         draw("--apply teams.yaml --no-state --split --to teams.svg");
-        QCOMPARE(read("teams.svg").count(">3 parts<"), 13);
+        QCOMPARE(read("teams.svg").count(">3 parts<"), 25);
     }
 
     void everyExportAdaptsAndNoneIsEmpty() {
