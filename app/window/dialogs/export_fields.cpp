@@ -109,7 +109,7 @@ void ExportFields::connectFields() {
 
 void ExportFields::follow(const QObject* field) {
     if (field == format_ || field == subject_) offerWhat();
-    if (field == format_) recallForFormat();
+    if (field && field == format_) recallForFormat();
     const QSignalBlocker quiet(page_);
     page_->setCurrentIndex(
         int(subject() == cluster::Subject::Application ? applicationPage_ : otherPage_));

@@ -47,6 +47,7 @@ void BoardZoom::reset() {
     dropOrders();
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns the queued calls.
 void BoardZoom::layOut() {
     diagram::ZoomedBoard board = current();
     if (!isTooLargeToWaitFor()) {
@@ -80,7 +81,6 @@ void BoardZoom::dropOrders() {
 
 // One event may change the frame, the zoom and the room, so the work begins after it.
 void BoardZoom::order() {
-    // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns the queued call.
     QMetaObject::invokeMethod(
         &scene_, [this] { startNext(); }, Qt::QueuedConnection);
 }
@@ -92,7 +92,6 @@ void BoardZoom::startNext() {
     isOutdated_ = isComingUnwanted_ = false;
     const auto work = [this, room = std::exchange(roomToFit_, {})](diagram::ZoomedBoard board) {
         const auto report = qScopeGuard([&] {
-            // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns the queued call.
             QMetaObject::invokeMethod(
                 &scene_, [this, room] { arrive(room); }, Qt::QueuedConnection);
         });
@@ -184,5 +183,6 @@ QRectF BoardZoom::fit(QSizeF room, double largest) {
                               all.x() - (paper ? 0 : margin / scale));
     return QRectF({x, all.y() - spare * 0.35 - (paper ? 0 : above / scale)}, room / scale);
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 } // namespace maqueta::views
