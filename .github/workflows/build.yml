@@ -129,7 +129,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: sudo env "PATH=$PATH" sh packaging/toolchain.sh /usr/local
+      - run: sh packaging/toolchain.sh "$RUNNER_TEMP/tools" && echo "$RUNNER_TEMP/tools/bin" >>"$GITHUB_PATH"
       - run: sh packaging/windows.sh
       - if: steps.libraries.outputs.cache-hit != 'true'
         uses: actions/cache/save@v5
