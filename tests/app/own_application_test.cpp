@@ -204,7 +204,7 @@ private Q_SLOTS:
 
         draw("--apply doors.yaml --no-state --to doors.svg");
         QCOMPARE(read("doors.svg").count(">Ingress<"), 1);
-        QVERIFY(read("doors.svg").contains("*.farm") && !read("doors.svg").contains("dog.farm"));
+        QVERIFY(read("doors.svg").contains("….farm") && !read("doors.svg").contains("dog.farm"));
     }
 
     void aSplitFigureBeginsWithItsGroups() {

@@ -392,9 +392,9 @@ private:
         return (router.hosts.size() > 1 || joinsIngresses_ ? line.host : "") + path;
     }
 
-    // Returns "*.shop.example" or "shop.example +7".
+    // Returns "….shop.example" or "shop.example +7". A star would claim a wildcard host.
     std::string hostsText(const FigurePart& entry) const {
-        if (!domain_.empty()) return '*' + domain_;
+        if (!domain_.empty()) return "…" + domain_;
 
         const std::vector<std::string>& first = entry.node->as<application::Router>()->hosts;
         std::set<std::string> hosts(first.begin(), first.end());
