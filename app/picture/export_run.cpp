@@ -102,6 +102,30 @@ void tellOfAssumed(const std::vector<std::string>& images) {
           base::joined(images, ", ").c_str());
 }
 
+// Adapts the manifests, and prints what the user should know of them.
+base::Status reviewForExport(HeadlessPlan& plan, const ExportRun& run, const ExportWish& wish) {
+    if (!plan.toDraw.empty()) {
+        if (base::Status adapted = adaptPlan(plan, run, wish.drawsFolder); !adapted) return adapted;
+        if (plan.file.empty() && wish.options.isPaperBoard())
+            plan.title = wish.options.figure->source.toStdString();
+    }
+
+    // What the model leaves out is no news in a figure that nothing runs in.
+    run.isAsWritten ? printWarnings(plan.review.warnings)
+                    : tellReview(plan.review, run.history.world());
+    return {};
+}
+
+base::Status runForLength(sim::Duration length, ExportRun& run, HeadlessPlan& plan,
+                          const ExportWish& wish) {
+    auto checks = runPlan(run.history, plan, lengthToRun(plan, wish, length));
+    if (!checks) return checks.error();
+
+    run.checks = *std::move(checks);
+    if (!wish.film.wholeStory) run.cursor = run.from + length;
+    return {};
+}
+
 std::string busiestWorkerOf(const cluster::Picture& now) {
     const auto busiest =
         std::ranges::max_element(now.machines, {}, [&](const cluster::MachinePicture& machine) {
@@ -151,24 +175,16 @@ base::Result<ExportRun> runForExport(HeadlessPlan& plan, ExportWish& wish,
     run.isDesign = settles && wish.options.isPaperBoard() && !wish.lose;
     run.isAsWritten = run.isDesign && !wish.options.figure->state;
 
-    if (applies)
-        if (const base::Status adapted = adaptPlan(plan, run, wish.drawsFolder); !adapted)
-            return adapted.error();
-    if (applies && plan.file.empty() && wish.options.isPaperBoard())
-        plan.title = wish.options.figure->source.toStdString();
-    // What the model leaves out is no news in a figure that nothing runs in.
-    run.isAsWritten ? printWarnings(plan.review.warnings)
-                    : tellReview(plan.review, run.history.world());
+    if (const base::Status reviewed = reviewForExport(plan, run, wish); !reviewed)
+        return reviewed.error();
 
     if (settles) {
         if (const base::Status ran = settle(run, plan, wish.applicationFigure()); !ran)
             return ran.error();
     } else if (plan.file.empty() || applies || isScripted || length) {
-        auto checks =
-            runPlan(run.history, plan, lengthToRun(plan, wish, length.value_or(usualExportRun)));
-        if (!checks) return checks.error();
-        run.checks = *std::move(checks);
-        if (!wish.film.wholeStory) run.cursor = run.from + length.value_or(usualExportRun);
+        if (const base::Status ran = runForLength(length.value_or(usualExportRun), run, plan, wish);
+            !ran)
+            return ran.error();
     }
 
     if (wish.lose)

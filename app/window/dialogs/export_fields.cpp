@@ -20,6 +20,15 @@ constexpr int namespaceRows = 3;
 constexpr std::pair titleOfApplication{cluster::Subject::Application, views::Figure::View};
 constexpr int scales[] = {1, 2, 4};
 
+// No ticked namespace would mean all of them, so the user cannot remove the last tick.
+void keepLastTick(QListWidget& namespaces, bool hasOneTick) {
+    for (int row = 0; row < namespaces.count(); ++row) {
+        QListWidgetItem* item = namespaces.item(row);
+        const bool isLastTick = hasOneTick && item->checkState() == Qt::Checked;
+        item->setFlags(item->flags().setFlag(Qt::ItemIsUserCheckable, !isLastTick));
+    }
+}
+
 } // namespace
 
 ExportFields::ExportFields(Preferences& preferences, ExportScene scene, SideFileOf sideFile,
@@ -263,9 +272,11 @@ views::PictureOptions ExportFields::options() const {
     options.theme = scene_.theme;
     options.subject = subject();
     options.choices = scene_.choices;
+
     const QString theme = theme_->currentData().toString();
     if (theme == "light") options.theme = views::Theme::Light;
     if (theme == "dark") options.theme = views::Theme::Dark;
+
     switch (what()) {
     case What::Everything:
     case What::Lesson: break;
@@ -286,6 +297,7 @@ views::PictureOptions ExportFields::options() const {
         options.zoom = scene_.zoom;
         break;
     }
+
     if (views::infoOf(format()).pixels && !options.figure)
         options.pixelRatio =
             options.presented ? views::presentedPixelRatio : scale_->currentData().toInt();
@@ -294,10 +306,12 @@ views::PictureOptions ExportFields::options() const {
     options.film = views::infoOf(format()).nature == views::Nature::Film && !isWebPage();
     options.legend = legend_->isChecked();
     options.caption = caption_->isChecked() && !isWebPage();
+
     if (wantsLesson() || (isWebPage() && what() == What::Everything))
         options.size = views::webPictureSize;
     if (showsLiveFigure()) options.liveFigure = applicationFigure();
     if (options.isOwnFigure()) options.subject = cluster::Subject::ControlPlane;
+
     // An animation may open on an empty cluster, and keeps one size.
     if (options.film && !options.liveFigure)
         options.size = views::sizeOf(scene_.source->frame, options);
@@ -387,18 +401,22 @@ void ExportFields::offerSubjects() {
 void ExportFields::offerWhat() {
     offerSubjects();
     const QSignalBlocker quiet(what_);
+
     // A form that was the only one on offer is nobody's choice.
     const bool couldChoose = what_->findData(int(What::Figure)) >= 0;
     const bool hadLesson = what_->findData(int(What::Lesson)) >= 0;
     const QVariant before = what_->currentData();
     const bool wasFirst = what_->currentIndex() == 0;
+
     what_->clear();
     const views::Nature nature = views::infoOf(format()).nature;
     const bool board = subject() == cluster::Subject::Application;
     const bool text = nature == views::Nature::Outline;
     const bool seen = subject() == scene_.subject && nature != views::Nature::Objects;
+
     const bool lesson = isWebPage() && scene_.hasLesson;
     if (lesson) what_->addItem(tr("The lesson, with its sentences"), int(What::Lesson));
+
     const bool still = nature == views::Nature::Drawn || format() == views::PictureFormat::DrawIo;
     const bool plane = subject() == cluster::Subject::ControlPlane;
     if ((still || text) && plane)
@@ -409,11 +427,14 @@ void ExportFields::offerWhat() {
         what_->addItem(tr("Storyboard of the last action"), int(What::Storyboard));
     if (format() == views::PictureFormat::Pdf && hasStory())
         what_->addItem(tr("Slides of the last action, step by step"), int(What::Slides));
+
     if (!text) what_->addItem(tr("The whole diagram"), int(What::Everything));
     if (seen && !text && !board && !scene_.selected.isEmpty())
         what_->addItem(tr("What is selected"), int(What::Selected));
     if (seen && !text) what_->addItem(tr("The view as it is"), int(What::View));
-    if (lesson ? hadLesson : !wasFirst && (couldChoose || before != int(What::Everything)))
+
+    const bool wasChosen = !wasFirst && (couldChoose || before != int(What::Everything));
+    if (lesson ? hadLesson : wasChosen)
         what_->setCurrentIndex(std::max(0, what_->findData(before)));
 }
 
@@ -436,21 +457,26 @@ void ExportFields::showRows() {
     const bool drawn = film || info.nature == views::Nature::Drawn;
     const bool paper = isFigure();
     const bool board = correctsFigure();
+
     form_->setRowVisible(subject_, info.nature != views::Nature::Objects && !wantsLesson());
     subject_->setEnabled(info.format != views::PictureFormat::Json);
     form_->setRowVisible(what_, info.nature != views::Nature::Objects);
     form_->setRowVisible(title_, (paper && drawn) || (film && isWebPage()));
     form_->setRowVisible(page_, (paper || isPresented()) && what() != What::Storyboard);
+
     const bool slide = paper && figure().page == views::Page::Slide;
     form_->setRowVisible(titled_, paper && drawn && !slide);
     form_->setRowVisible(foot_, what() == What::Figure && paper && drawn && !slide);
     form_->setRowVisible(split_, board && drawn && figure().detail != application::Detail::Full);
+
     const bool hasLength = film && !(hasStory() && wholeStory_->isChecked());
     form_->setRowVisible(wholeStory_, film && hasStory());
     form_->setRowVisible(fromAction_, hasLength && scene_.source->storyboard);
+
     form_->setRowVisible(namespaces_, board && namespaces_->count() > 1);
     for (QWidget* row : QWidgetList{detail_, stateless_, problems_})
         form_->setRowVisible(row, board);
+
     form_->setRowVisible(theme_, drawn && !paper && !isWebPage());
     form_->setRowVisible(scale_, info.pixels && !paper && !isPresented());
     form_->setRowVisible(length_, hasLength);
@@ -459,14 +485,9 @@ void ExportFields::showRows() {
     form_->setRowVisible(legend_, drawn && what() != What::Selected);
     form_->setRowVisible(caption_, drawn && !paper && !isWebPage());
     form_->setRowVisible(embed_, info.opens && !wantsLesson());
-    // No namespace at all would mean every one, so the last that is ticked stays ticked.
-    const bool one = figure().namespaces.size() == 1;
+
     const QSignalBlocker quiet(namespaces_);
-    for (int row = 0; row < namespaces_->count(); ++row) {
-        QListWidgetItem* item = namespaces_->item(row);
-        item->setFlags(item->flags().setFlag(Qt::ItemIsUserCheckable,
-                                             !one || item->checkState() != Qt::Checked));
-    }
+    keepLastTick(*namespaces_, figure().namespaces.size() == 1);
 }
 
 } // namespace maqueta::app
