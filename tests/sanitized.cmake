@@ -6,7 +6,7 @@ set(sanitized_folders fuzz server session saving)
 set(too_long "fuzz/wrong_types|session/(action_commands|captions|drop_preview|lead_ins|lesson|past|reasons|typed_exercises)")
 set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
 # Undefined behaviour ends the program with its stack, but without a message. The preset asan has the messages, and
-# also finds the use of a frame that has returned. Each would take a third more time here.
+# also finds the use of a frame that has returned. Both would make this build slower.
 set(quick_to_compile -fsanitize-trap=undefined $<$<CXX_COMPILER_ID:GNU>:--param=asan-use-after-return=0>)
 set(asan_options handle_sigill=2:malloc_context_size=6)
 
