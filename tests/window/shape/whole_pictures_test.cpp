@@ -1,6 +1,7 @@
 // At each step of the usual stories, the window shows the required facts, and cuts or covers
 // nothing. MAQUETA_VIEWS=135 names the views by their keys, MAQUETA_SEED chooses the combinations
 // of the long test, and MAQUETA_PICTURES names a folder for the pictures that have a flaw.
+// MAQUETA_TEXTS names a file that gets every text of every picture, with its place and size.
 #include "seeded.h"
 #include "stories/story.h"
 #include "test_program.h"
@@ -142,6 +143,18 @@ class WholePicturesTest : public QObject {
         return tests::flawsOf(*stage_.canvas()) + QStringList(isTooWide, "it is too wide");
     }
 
+    // Two such records tell what a change of the drawing has moved or lost.
+    void recordTexts(const QString& picture) const {
+        QFile file(qEnvironmentVariable("MAQUETA_TEXTS"));
+        if (file.fileName().isEmpty()) return;
+
+        QVERIFY(file.open(QIODevice::Append));
+        QTextStream out(&file);
+        for (const views::Written& text : tests::paintingOf(*stage_.canvas()).texts)
+            out << picture << '\t' << text.wanted << '\t' << text.shown << '\t'
+                << qRound(text.ink.x()) << '\t' << qRound(text.ink.y()) << '\t' << text.px << '\n';
+    }
+
     void look(
         const QString& moment, const std::function<void()>& inEachView = [] {}) {
         for (const QChar view : qEnvironmentVariable("MAQUETA_VIEWS", "12345")) {
@@ -149,11 +162,12 @@ class WholePicturesTest : public QObject {
             stage_.settle();
             inEachView();
             ++pictures_;
+            const QString which =
+                QString("%1, view %2, %3").arg(QTest::currentDataTag(), view, moment);
+            recordTexts(which);
             const QStringList found = flawsNow();
             if (found.isEmpty()) continue;
 
-            const QString which =
-                QString("%1, view %2, %3").arg(QTest::currentDataTag(), view, moment);
             qWarning("%s: %s", qPrintable(which), qPrintable(found.join("; ")));
             flaws_ += found;
             stage_.window().setUpdatesEnabled(true);
