@@ -421,7 +421,7 @@ base::Result<QVector<views::Part>> partsCalled(const std::vector<std::string>& n
             if (!picture.machine(name))
                 return Error{.message = "there is no machine called " + name +
                                         " at that moment (a pod is NAMESPACE/NAME)"};
-            parts.append({.kind = Part::Kind::Machine, .machine = toQString(name)});
+            parts.append(views::machinePart(name));
             continue;
         }
         const std::string ns = name.substr(0, slash), pod = name.substr(slash + 1);

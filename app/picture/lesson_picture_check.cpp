@@ -171,9 +171,7 @@ private:
             evidence.painted << word.wanted;
             for (const cluster::MachinePicture& machine : frame.picture->machines) {
                 const QString name = QString::fromStdString(machine.spec.name);
-                const QRectF card =
-                    scene ? scene->boxOf({.kind = views::Part::Kind::Machine, .machine = name})
-                          : QRectF();
+                const QRectF card = scene ? scene->boxOf(views::machinePart(name)) : QRectF();
                 if (toSheet.mapRect(card).contains(word.ink.center() / paintedScale))
                     evidence.onMachines[name] << word.wanted;
             }

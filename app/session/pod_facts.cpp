@@ -251,11 +251,8 @@ private:
             owner && owner->kind != shown_.workloadKind)
             add(owner->kind.str(), owner->name.str());
         if (!pod_.nodeName.empty())
-            list.entries.push_back(
-                {toQString(pod_.nodeName),
-                 tr("Node"),
-                 Mood::Plain,
-                 {.kind = views::Part::Kind::Machine, .machine = toQString(pod_.nodeName)}});
+            list.entries.push_back({toQString(pod_.nodeName), tr("Node"), Mood::Plain,
+                                    views::machinePart(toQString(pod_.nodeName))});
         return list;
     }
 

@@ -108,9 +108,7 @@ std::optional<Figure> selectionsOfParts(Stage& stage) {
                                    ? views::objectPart("Pod", pod.ns, pod.name)
                                    : views::objectPart("Deployment", pod.ns, pod.workload);
             if (sort == sorts[0])
-                part = {.kind = views::Part::Kind::Machine,
-                        .machine = views::toQString(
-                            picture->machines[std::size_t(pod.machine)].spec.name)};
+                part = views::machinePart(picture->machines[std::size_t(pod.machine)].spec.name);
             if (stage.window->canvas()->selection().contains(part)) continue;
 
             const std::optional<double> ms = msToInspect(stage, part);

@@ -569,8 +569,7 @@ QVector<Part> CanvasScene::zoneAt(QPointF at) const {
     for (const diagram::ZoneArea& zone : layout_.zones) {
         if (!toQt(zone.box).contains(at)) continue;
         for (const std::uint32_t machine : zone.machines)
-            machines.append({.kind = Part::Kind::Machine,
-                             .machine = toQString(picture().machines[machine].spec.name)});
+            machines.append(machinePart(picture().machines[machine].spec.name));
     }
     return machines;
 }

@@ -60,6 +60,19 @@ inline Part objectPart(const std::string& kind, const std::string& ns, const std
                        .name = QString::fromStdString(name),
                        .group = QString::fromStdString(application::drawnId(kind, {}, {}).group)});
 }
+inline Part machinePart(const QString& name) {
+    return {.kind = Part::Kind::Machine, .machine = name};
+}
+
+inline Part machinePart(const std::string& name) {
+    return machinePart(QString::fromStdString(name));
+}
+
+// Without a machine, it stands for all processes of that kind.
+inline Part processPart(cluster::ProcessKind kind, const QString& machine = {}) {
+    return {.kind = Part::Kind::Process, .machine = machine, .process = kind};
+}
+
 inline Part visitorsPart(const std::string& name) {
     return {.kind = Part::Kind::Visitors, .visitors = QString::fromStdString(name)};
 }

@@ -116,7 +116,7 @@ Part SceneItems::partAt(QPointF at) const {
 
     // A cable stands for its machine, with its menu and the faults that it takes.
     const QString machine = machineOfCableAt(scene, at);
-    return machine.isEmpty() ? Part() : Part{.kind = Part::Kind::Machine, .machine = machine};
+    return machine.isEmpty() ? Part() : machinePart(machine);
 }
 
 QString SceneItems::powerSwitchAt(QPointF at) const {

@@ -13,9 +13,7 @@ using story::DiagramPart;
 Part partAt(const DiagramPart& place, const cluster::Picture& picture) {
     switch (place.kind) {
     case DiagramPart::Kind::Machine:
-        return picture.machine(place.machine)
-                   ? Part{.kind = Part::Kind::Machine, .machine = toQString(place.machine)}
-                   : Part{};
+        return picture.machine(place.machine) ? machinePart(place.machine) : Part{};
     case DiagramPart::Kind::Snapshot:
         return {.kind = Part::Kind::Snapshot, .snapshot = place.snapshot};
     case DiagramPart::Kind::Records: return {};
@@ -37,10 +35,8 @@ Part partAt(const DiagramPart& place, const cluster::Picture& picture) {
     if (const cluster::ProcessPicture* process = diagram::processAt(place, picture);
         process &&
         (place.process == ProcessKind::Client || place.process == ProcessKind::LoadBalancer))
-        return {.kind = Part::Kind::Machine,
-                .machine = toQString(picture.machines[process->machine].spec.name)};
-    return {
-        .kind = Part::Kind::Process, .machine = toQString(place.machine), .process = place.process};
+        return machinePart(picture.machines[process->machine].spec.name);
+    return processPart(place.process, toQString(place.machine));
 }
 
 } // namespace

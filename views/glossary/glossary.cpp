@@ -95,12 +95,10 @@ QVector<Part> partsCalled(const QString& called, const cluster::Picture& picture
     };
     QVector<Part> parts;
     for (const cluster::MachinePicture& m : picture.machines)
-        if (isCalled(m, word)) parts.append({.kind = Part::Kind::Machine, .machine = nameOf(m)});
+        if (isCalled(m, word)) parts.append(machinePart(nameOf(m)));
     for (const cluster::ProcessPicture& p : picture.processes)
         if (isCalled(p, word))
-            parts.append({.kind = Part::Kind::Process,
-                          .machine = nameOf(picture.machines[p.machine]),
-                          .process = p.kind});
+            parts.append(processPart(p.kind, nameOf(picture.machines[p.machine])));
     for (const cluster::PodPicture& pod : picture.pods)
         if (isCalled(pod, word)) parts.append(objectPart("Pod", pod.ns, pod.name));
     if (word == "Service")

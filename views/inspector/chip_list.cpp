@@ -72,7 +72,7 @@ QVector<Part> ChipList::partsOf(const Chip& chip) const {
     if (!chip.label || !picture_) return parts;
     for (const cluster::MachinePicture& machine : picture_->machines)
         if (std::ranges::count(machine.labels, *chip.label) > 0)
-            parts.append({.kind = Part::Kind::Machine, .machine = toQString(machine.spec.name)});
+            parts.append(machinePart(machine.spec.name));
     return parts;
 }
 

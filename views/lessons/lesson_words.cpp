@@ -47,10 +47,10 @@ QString goalText(const lessons::Goal& goal) {
 Part partNamed(const std::string& text) {
     const QStringList words = toQString(text).section(" = ", 0, 0).split(' ', Qt::SkipEmptyParts);
     const QString kind = words.value(0);
-    if (kind == "machine") return {.kind = Part::Kind::Machine, .machine = words.value(1)};
+    if (kind == "machine") return machinePart(words.value(1));
     if (kind == "process")
         if (const auto process = processNamed(words.value(2)))
-            return {.kind = Part::Kind::Process, .machine = words.value(1), .process = *process};
+            return processPart(*process, words.value(1));
     const auto object = [](const QString& ofKind, const QString& path) {
         if (!path.contains('/')) return objectPart({ofKind, {}, path});
         return objectPart({ofKind, path.section('/', 0, 0), path.section('/', 1)});
@@ -63,7 +63,7 @@ Part partNamed(const std::string& text) {
         return objectPart(part.object);
     }
     if (kind == "visitors") return visitorsPart(words.mid(1).join(' ').toStdString());
-    if (kind == "rail") return {.kind = Part::Kind::Process, .process = ProcessKind::Etcd};
+    if (kind == "rail") return processPart(ProcessKind::Etcd);
     if (kind == "tray") return {.kind = Part::Kind::Tray};
     if (kind == "network") return {.kind = Part::Kind::Network};
     if (kind == "shelf") return {.kind = Part::Kind::Shelf};

@@ -84,7 +84,7 @@ Part partOfEvidence(const whatif::Evidence& evidence) {
     if (space == std::string::npos) return {};
     const std::string kind = evidence.object.substr(0, space);
     const std::string name = evidence.object.substr(space + 1);
-    if (kind == "Node") return {.kind = Part::Kind::Machine, .machine = toQString(name)};
+    if (kind == "Node") return machinePart(name);
     const std::size_t slash = name.find('/');
     if (slash == std::string::npos) return objectPart(kind, {}, name);
     return objectPart(kind, name.substr(0, slash), name.substr(slash + 1));

@@ -13,7 +13,7 @@ struct FindText {
 };
 
 views::Part nodePartNamed(const std::string& name) {
-    return {.kind = views::Part::Kind::Machine, .machine = views::toQString(name)};
+    return views::machinePart(name);
 }
 
 } // namespace

@@ -57,7 +57,7 @@ const cluster::PodPicture* podOfElement(const Item& item) {
     const diagram::Element& element = elementOf(item);
     if (!element.pod) return nullptr;
 
-    const cluster::Picture& picture = item.scene().picture();
+    const cluster::Picture& picture = item.picture();
     const cluster::PodPicture* pod = picture.podAt(std::int32_t(*element.pod));
     const bool isIt = pod && pod->name == (element.id.empty() ? element.name : element.id.name);
     return isIt ? pod : picture.pod(element.id.ns, element.id.name);
@@ -89,7 +89,7 @@ bool isElementInFocus(const Item& item) {
         return true;
     if (elementOf(item).form != ElementForm::Pod) return false;
     const application::ObjectId& id = elementOf(item).id;
-    return item.scene().frame().focus.contains(
+    return item.frame().focus.contains(
         objectPart(elementOf(item).detail, id.ns, elementOf(item).name));
 }
 
@@ -104,7 +104,7 @@ QString spokenElement(const Item& item) {
     }
     QStringList said{toQString(shown.id.kind + ' ' + shown.id.name)};
     if (const cluster::PodPicture* pod = podOfElement(item))
-        said << podInWords(item.scene().picture(), *pod);
+        said << podInWords(item.picture(), *pod);
     for (const diagram::Label& label : shown.labels)
         if (label.text != shown.id.name && label.text != shown.id.kind)
             said << toQString(label.text);
@@ -186,7 +186,7 @@ bool hitsConnector(const Item& item, QPointF at) {
 }
 
 bool isConnectorInFocus(const Item& item) {
-    const QVector<Part>& focus = item.scene().frame().focus;
+    const QVector<Part>& focus = item.frame().focus;
     return item.scene().board()->isLive || connectorOf(item).problem || item.isLookedAt() ||
            focus.contains(objectPart(item.part.object));
 }
@@ -258,12 +258,12 @@ bool isNamedOn(const diagram::Board& board, const api::ObjectId& id) {
 
 // It stands above the workers while the story tells of an object that the board does not name.
 void drawToldRecord(Drawing& d, const Item& item) {
-    const cluster::RecordPicture* record = item.scene().picture().toldRecord();
+    const cluster::RecordPicture* record = item.picture().toldRecord();
     if (!record) return;
 
     const api::ObjectId& id = record->id;
     const QString name =
-        toQString(item.scene().picture().isOutsideContext(id.ns) ? id.ns + '/' + id.name : id.name);
+        toQString(item.picture().isOutsideContext(id.ns) ? id.ns + '/' + id.name : id.name);
     const double line = d.look().px(12);
     const double width =
         d.width(name + toQString(id.kind), {.px = 12, .weight = semiBold}) + 2 * line;

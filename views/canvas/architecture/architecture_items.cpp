@@ -12,7 +12,7 @@ namespace maqueta::views {
 namespace {
 
 const diagram::Board& architectureIn(const Item& item) {
-    return *item.scene().layout().as<diagram::ArchitectureLayout>()->board;
+    return *item.layout().as<diagram::ArchitectureLayout>()->board;
 }
 
 // Element::thing is "Machine/worker-1", "Process/worker-1/kubelet", "Pod/default/web" or "Network".
@@ -21,7 +21,7 @@ Part partOfThing(const std::string& thing) {
     if (words.size() == 1) return thing.empty() ? Part() : Part{.kind = Part::Kind::Network};
 
     const std::string name(words[1]);
-    if (words.size() == 2) return {.kind = Part::Kind::Machine, .machine = toQString(name)};
+    if (words.size() == 2) return machinePart(name);
     if (words[0] == "Pod") return objectPart("Pod", name, std::string(words[2]));
 
     Part process{.kind = Part::Kind::Process, .machine = toQString(name)};
@@ -44,8 +44,7 @@ std::vector<Part> ownersOf(const diagram::Board& board) {
 }
 
 bool isBuilt(const Frame& frame, const Part& part) {
-    const bool lacksMachine =
-        frame.unbuilt.contains(Part{.kind = Part::Kind::Machine, .machine = part.machine});
+    const bool lacksMachine = frame.unbuilt.contains(machinePart(part.machine));
     return !lacksMachine && !frame.unbuilt.contains(part.everywhere());
 }
 
@@ -59,14 +58,13 @@ void drawArchitectureElement(Drawing& d, const Item& item) {
     Drawing inner = figureAt(d, element.box.corner());
     paintElement(inner, architectureIn(item), element, false);
 
-    if (!item.part || !item.scene().frame().focus.contains(item.part)) return;
+    if (!item.part || !item.frame().focus.contains(item.part)) return;
     const bool isPod = item.part.kind == Part::Kind::Pod;
     d.box(item.box.adjusted(-2, -2, 2, 2), isPod ? item.box.height() : 9, {}, d(Tone::Ink), 2);
 }
 
 bool isInFocusOf(const Frame& frame, const Part& part) {
-    return frame.focus.contains(part) ||
-           frame.focus.contains(Part{.kind = Part::Kind::Machine, .machine = part.machine});
+    return frame.focus.contains(part) || frame.focus.contains(machinePart(part.machine));
 }
 
 // While the film plays, a request travels along each arrow that a lesson speaks of.
@@ -76,7 +74,7 @@ void drawArchitectureArrow(Drawing& d, const Item& item, bool isSpokenOf) {
     Drawing inner = figureAt(d, arrow.road.points.front());
     paintConnector(inner, architectureIn(item), arrow, isSpokenOf);
 
-    const Frame& frame = item.scene().frame();
+    const Frame& frame = item.frame();
     if (isSpokenOf && !frame.settled && !frame.reducedMotion)
         d.dot(toQt(arrow.road.at(std::fmod(frame.movieMs / travelMs, 1))), 4.5, d(Tone::Leader),
               d(Tone::Panel));
@@ -86,12 +84,12 @@ void addArchitectureArrow(SceneItems& items, const diagram::Connector& arrow, st
                           const std::vector<Part>& owners) {
     const Part &from = owners[arrow.from], &to = owners[arrow.to];
     const auto draw = [from, to](Drawing& d, const Item& item) {
-        const Frame& frame = item.scene().frame();
+        const Frame& frame = item.frame();
         const bool isSpokenOf = !frame.asks && frame.focus.contains(from) && isInFocusOf(frame, to);
         drawArchitectureArrow(d, item, isSpokenOf);
     };
     const auto isShown = [from, to](const Item& item) {
-        return isBuilt(item.scene().frame(), from) && isBuilt(item.scene().frame(), to);
+        return isBuilt(item.frame(), from) && isBuilt(item.frame(), to);
     };
 
     items.add({.key = QStringLiteral("arrow %1").arg(index),
@@ -111,17 +109,16 @@ void addView(SceneItems& items, const diagram::ArchitectureLayout& architecture)
     for (std::size_t i = 0; i < board.elements.size(); ++i) {
         const diagram::Element& element = board.elements[i];
         const Part& owner = owners[i];
-        items.add(
-            {.key = toQString("element " + element.thing + element.name) + owner.machine,
-             .part = partOfThing(element.thing),
-             .box = toQt(element.box),
-             .level = level::card + double(i) / double(board.elements.size()),
-             .index = i,
-             .draw = drawArchitectureElement,
-             .spoken = [name = toQString(element.name)](const Item&) { return name; },
-             .inFocus = always,
-             .isShown = [owner](const Item& item) { return isBuilt(item.scene().frame(), owner); },
-             .corner = 8});
+        items.add({.key = toQString("element " + element.thing + element.name) + owner.machine,
+                   .part = partOfThing(element.thing),
+                   .box = toQt(element.box),
+                   .level = level::card + double(i) / double(board.elements.size()),
+                   .index = i,
+                   .draw = drawArchitectureElement,
+                   .spoken = [name = toQString(element.name)](const Item&) { return name; },
+                   .inFocus = always,
+                   .isShown = [owner](const Item& item) { return isBuilt(item.frame(), owner); },
+                   .corner = 8});
     }
     for (std::size_t i = 0; i < board.connectors.size(); ++i)
         addArchitectureArrow(items, board.connectors[i], i, owners);

@@ -30,7 +30,7 @@ std::size_t votingMembersUp(const cluster::Picture& picture) {
 }
 
 bool isRailInFocus(const Item& item) {
-    const QVector<Part>& focus = item.scene().frame().focus;
+    const QVector<Part>& focus = item.frame().focus;
     return focus.isEmpty() || std::ranges::any_of(focus, [](const Part& part) {
                return part.kind == Part::Kind::Process &&
                       part.process == cluster::ProcessKind::Etcd;
@@ -114,11 +114,11 @@ QStringList stateOfEtcd(const cluster::Picture& picture) {
 
 void drawRail(Drawing& d, const Item& item) {
     const Look& look = d.look();
-    const cluster::Picture& picture = item.scene().picture();
+    const cluster::Picture& picture = item.picture();
     const QRectF b = item.box;
     const QVector<MemberLamp> lamps = lampsOfMembers(picture);
     QStringList ways = stateOfEtcd(picture);
-    if (item.scene().frame().asks)
+    if (item.frame().asks)
         ways = {picture.etcdMembers == 1 ? CanvasText::tr("1 member")
                                          : CanvasText::tr("%1 members").arg(picture.etcdMembers)};
 
@@ -145,7 +145,7 @@ void drawControlPlane(Drawing& d, const Item& item, const diagram::ControlPlaneC
     drawMachineFrame(d, item);
 
     std::vector<diagram::FactLine> lines = card.lines;
-    const diagram::WorkerCard* worker = item.scene().layout().worker(card.machine);
+    const diagram::WorkerCard* worker = item.layout().worker(card.machine);
     const bool hasPods = worker && worker->isInside;
     for (diagram::FactLine line : hasPods ? worker->lines : std::vector<diagram::FactLine>()) {
         const double kubelet = std::exchange(line.spared, 0);
@@ -165,12 +165,12 @@ void drawControlPlane(Drawing& d, const Item& item, const diagram::ControlPlaneC
 
 // Returns null if the machine has no such process.
 const cluster::ProcessPicture* processOfChip(const Item& item) {
-    const auto& all = item.scene().picture().processes;
+    const auto& all = item.picture().processes;
     return item.index < all.size() ? &all[item.index] : nullptr;
 }
 
 bool requestWaits(const Item& item) {
-    const auto& glasses = item.scene().pose().hourglasses;
+    const auto& glasses = item.pose().hourglasses;
     return std::ranges::any_of(glasses,
                                [&](const auto& glass) { return glass.process == item.index; });
 }
@@ -195,9 +195,8 @@ void drawGroundOfChip(Drawing& d, const Item& item) {
     const cluster::ProcessKind kind = item.part.process;
     const cluster::ProcessPicture* process = processOfChip(item);
     const bool leads = process && process->leads;
-    const QVector<Part>& focus = item.scene().frame().focus;
-    const bool named = focus.contains(item.part) ||
-                       focus.contains(Part{.kind = Part::Kind::Process, .process = kind});
+    const QVector<Part>& focus = item.frame().focus;
+    const bool named = focus.contains(item.part) || focus.contains(processPart(kind));
     const bool stores = kind == cluster::ProcessKind::Etcd, runs = process && process->running;
     d.box(item.box, item.corner,
           look(item.acts()      ? Tone::Ink
@@ -221,9 +220,8 @@ QRectF roomForWordsOfChip(const Item& item) {
         b.setRight(b.right() - diagram::innerRoadRoom + 6);
     // The controllers' way into the API server leads through the rest of its chip.
     if (kind == ProcessKind::ApiServer && process && process->running &&
-        !item.scene().layout().controlPlane(process->machine)->slim)
-        b.setRight(item.scene()
-                       .layout()
+        !item.layout().controlPlane(process->machine)->slim)
+        b.setRight(item.layout()
                        .controlPlane(process->machine)
                        ->chip(diagram::Chip::ControllerManager)
                        .right() -
@@ -233,7 +231,7 @@ QRectF roomForWordsOfChip(const Item& item) {
 
 void drawJobOfChip(Drawing& d, const Item& item, QPointF at, double room) {
     // The places of the votes have the second line.
-    if (item.scene().pose().leadIn.ballot && item.acts()) return;
+    if (item.pose().leadIn.ballot && item.acts()) return;
 
     const Look& look = d.look();
     const cluster::ProcessKind kind = item.part.process;
@@ -241,8 +239,8 @@ void drawJobOfChip(Drawing& d, const Item& item, QPointF at, double room) {
     const bool leads = process && process->leads;
     const QString trouble = process ? processState(*process) : QString();
     // Who leads is no news where there is only one.
-    const bool alone = std::ranges::count(item.scene().picture().processes, kind,
-                                          &cluster::ProcessPicture::kind) == 1;
+    const bool alone =
+        std::ranges::count(item.picture().processes, kind, &cluster::ProcessPicture::kind) == 1;
     QStringList says{trouble};
     if (trouble.isEmpty())
         says =
@@ -268,7 +266,7 @@ void drawChip(Drawing& d, const Item& item) {
     // A process that is well needs no dot where its second line says what it does.
     const QString trouble = process ? processState(*process) : QString();
     // Nor where its name needs the room.
-    const double head = headRoom(item, process && hasCrownOrKey(*process, item.scene().picture()));
+    const double head = headRoom(item, process && hasCrownOrKey(*process, item.picture()));
     const bool isTight =
         !d.fits(processShort(kind), boldWords(d), b.width() - 22 - (twoLines ? 4 : head));
     const bool dotted = !item.acts() && !isTight &&
@@ -295,8 +293,8 @@ QString spokenChip(const Item& item) {
     if (requestWaits(item)) text += ", " + CanvasText::tr("a request waits here");
     if (process && process->kind == cluster::ProcessKind::Etcd)
         text += ", " + CanvasText::tr("%1 of %2 up")
-                           .arg(votingMembersUp(item.scene().picture()))
-                           .arg(item.scene().picture().etcdMembers);
+                           .arg(votingMembersUp(item.picture()))
+                           .arg(item.picture().etcdMembers);
     return text;
 }
 
@@ -323,7 +321,7 @@ void drawOnNetwork(Drawing& d, const Item& item) {
 // A crown or a key is a part of its own, so that it grows where it is won, and falls where it is
 // lost.
 void drawCrownOrKeyOfChip(Drawing& d, const Item& item) {
-    for (const diagram::HeadGlyph& glyph : item.scene().pose().glyphs)
+    for (const diagram::HeadGlyph& glyph : item.pose().glyphs)
         if (glyph.process == item.index)
             drawCrownOrKey(d, toQt(glyph.at), glyph.kind == diagram::HeadGlyph::Kind::Crown,
                            d(glyph.grey ? Tone::InkFaint : Tone::Leader),
@@ -344,15 +342,14 @@ void addControlPlane(SceneItems& items, const diagram::ControlPlaneCard& card) {
         const cluster::ProcessKind kind = diagram::processOfChip[i];
         const cluster::ProcessPicture* process =
             picture.processOn(&picture.machines[card.machine], kind);
-        items.add(
-            {.key = plane.key + " chip " + QString::number(i),
-             .part = {.kind = Part::Kind::Process, .machine = plane.part.machine, .process = kind},
-             .box = toQt(card.chips[i]),
-             .level = items.levelOn(card.machine, level::chip),
-             .index = process ? std::size_t(process - picture.processes.data()) : SIZE_MAX,
-             .draw = drawChip,
-             .spoken = spokenChip,
-             .corner = card.slim ? 7.0 : 9.0});
+        items.add({.key = plane.key + " chip " + QString::number(i),
+                   .part = processPart(kind, plane.part.machine),
+                   .box = toQt(card.chips[i]),
+                   .level = items.levelOn(card.machine, level::chip),
+                   .index = process ? std::size_t(process - picture.processes.data()) : SIZE_MAX,
+                   .draw = drawChip,
+                   .spoken = spokenChip,
+                   .corner = card.slim ? 7.0 : 9.0});
 
         const Item& chip = items.all().back();
         items.add(

@@ -61,7 +61,7 @@ void drawKeyOfPods(Drawing& d, const Item& item, const QRectF& row) {
     };
 
     // Until somebody acts, each pod has both halves.
-    if (const Frame& frame = item.scene().frame();
+    if (const Frame& frame = item.frame();
         frame.teaches || (frame.story && !frame.story->isSetUp)) {
         at.rx() += d.label(at, CanvasText::tr("Running on the workers"),
                            {.px = 14, .weight = semiBold, .ink = d(Tone::Ink)});
@@ -71,7 +71,7 @@ void drawKeyOfPods(Drawing& d, const Item& item, const QRectF& row) {
     }
 
     constexpr double cornerButtons = 22; // In font sizes.
-    const QString prefix = toQString(item.scene().layout().namePrefix);
+    const QString prefix = toQString(item.layout().namePrefix);
     const QString key = CanvasText::tr("… stands for %1").arg(prefix);
     const double room = row.right() - cornerButtons * d.look().px(12) - at.x();
     if (!prefix.isEmpty())
@@ -108,7 +108,7 @@ void drawReported(Drawing& d, const QRectF& section, const QString& record) {
 }
 
 void drawBand(Drawing& d, const Item& item) {
-    const diagram::Layout& layout = item.scene().layout();
+    const diagram::Layout& layout = item.layout();
     const diagram::RecordBand& band = layout.as<diagram::ControlPlaneLayout>()->records;
     for (const diagram::ControlPlaneCard& card : layout.controlPlanes())
         if (!card.riser.points.empty()) d.stroke(toQt(card.riser, 6), d(Tone::RecordLine), 1.6);
@@ -126,15 +126,15 @@ void drawBand(Drawing& d, const Item& item) {
                 {.px = 13, .ink = d(Tone::InkSoft), .widest = title.width()});
     if (item.scene().hasButtons() && d.look().controls)
         drawHandle(d, {title.right() - 6, title.center().y()}, 14, false);
-    if (const auto& step = item.scene().frame().step; step && !band.reported.empty())
+    if (const auto& step = item.frame().step; step && !band.reported.empty())
         drawReported(d, toQt(band.reported),
-                     item.scene().frame().leadsIn() ? QString() : sentenceText(step->record));
+                     item.frame().leadsIn() ? QString() : sentenceText(step->record));
     if (item.scene().hasButtons() && !layout.legend.empty())
         drawKeyOfPods(d, item, toQt(layout.legend));
 }
 
 const diagram::RecordBand& bandOf(const Item& item) {
-    return item.scene().layout().as<diagram::ControlPlaneLayout>()->records;
+    return item.layout().as<diagram::ControlPlaneLayout>()->records;
 }
 
 const diagram::RecordCard& cardOf(const Item& item) {
@@ -143,7 +143,7 @@ const diagram::RecordCard& cardOf(const Item& item) {
 
 // Returns null if the workload is not in etcd.
 const cluster::WorkloadPicture* workloadOfRecord(const Item& item) {
-    return item.scene().picture().workload(
+    return item.picture().workload(
         {cardOf(item).kind, cardOf(item).workload.ns, cardOf(item).workload.name});
 }
 
@@ -158,7 +158,7 @@ QString spokenRecord(const Item& item, int running) {
 
 // A card whose workload is not in etcd has an empty Part, so compare workloads instead of Parts.
 bool isSubjectOfStep(const Item& item) {
-    const story::Step* step = item.scene().frame().step.get();
+    const story::Step* step = item.frame().step.get();
     if (!step) return false;
     const auto isOwn = [&](const story::DiagramPart& place) {
         return story::isSame(place.workload, cardOf(item).workload);
@@ -169,7 +169,7 @@ bool isSubjectOfStep(const Item& item) {
 }
 
 std::optional<story::Outcome> verdictOnRecord(const Item& item) {
-    const Frame& frame = item.scene().frame();
+    const Frame& frame = item.frame();
     if (frame.teaches || frame.asks) return {};
 
     std::optional<story::Outcome> last;
@@ -223,7 +223,7 @@ void drawRecordWords(Drawing& d, const Item& item, bool besideButtons) {
     const RecordWord count{hasCount ? QStringLiteral("×%1").arg(known->wanted) : QString(), true};
 
     const QRectF b = item.box;
-    const double planned = item.scene().layout().fit.words;
+    const double planned = item.layout().fit.words;
     const double inner = b.width() - (besideButtons ? 2 * diagram::recordButton * planned - 2 : 8);
 
     // Text keeps its size when the picture gets smaller. The kind gives way, and − and + stay.
@@ -242,7 +242,7 @@ void drawRecordWords(Drawing& d, const Item& item, bool besideButtons) {
 
 void drawWorkloadRecord(Drawing& d, const Item& item, int running) {
     const Look& look = d.look();
-    if (!item.scene().frame().asks)
+    if (!item.frame().asks)
         drawRunningCount(
             d, item,
             workloadHue(item.scene().hueOf(cardOf(item).workload.ns, cardOf(item).workload.name),

@@ -67,21 +67,21 @@ void drawSnapshotWorkloads(Drawing& d, const CanvasScene& scene,
 }
 
 QString spokenShelf(const Item& item) {
-    return CanvasText::tr("Snapshots: %1").arg(item.scene().picture().snapshots.size());
+    return CanvasText::tr("Snapshots: %1").arg(item.picture().snapshots.size());
 }
 
 void drawShelf(Drawing& d, const Item& item) {
-    const auto& plane = std::get<diagram::ControlPlaneLayout>(item.scene().layout().subject);
-    const bool covered = item.scene().hasButtons() && item.scene().frame().machines;
+    const auto& plane = std::get<diagram::ControlPlaneLayout>(item.layout().subject);
+    const bool covered = item.scene().hasButtons() && item.frame().machines;
     if (!covered && !plane.camera.empty() && d.look().controls)
         drawCamera(d, toQt(plane.camera), partName(item.part), item.border(d.look(), Tone::Border));
-    if (const std::size_t all = item.scene().picture().snapshots.size(); all > 1)
+    if (const std::size_t all = item.picture().snapshots.size(); all > 1)
         d.label(item.box.center(), CanvasText::tr("%1 more…").arg(all - 1),
                 boldWords(d, Qt::AlignHCenter));
 }
 
 QString spokenSnapshot(const Item& item) {
-    const auto* s = snapshotOf(item.scene().picture(), item.part.snapshot);
+    const auto* s = snapshotOf(item.picture(), item.part.snapshot);
     if (!s) return {};
     return CanvasText::tr(
                "Snapshot %1, %2, taken at %3; drag it onto the control plane to restore it")
@@ -90,7 +90,7 @@ QString spokenSnapshot(const Item& item) {
 }
 
 bool isSnapshotPointedAt(const Item& item) {
-    const QVector<Part>& focus = item.scene().frame().focus;
+    const QVector<Part>& focus = item.frame().focus;
     return focus.contains(item.part) || focus.contains({.kind = Part::Kind::Shelf});
 }
 
@@ -104,11 +104,10 @@ void drawComingSnapshot(Drawing& d, const CanvasScene& scene) {
 }
 
 void drawSnapshot(Drawing& d, const Item& item) {
-    if (!item.scene().pose().leadIn.comingSnapshot.empty())
-        return drawComingSnapshot(d, item.scene());
+    if (!item.pose().leadIn.comingSnapshot.empty()) return drawComingSnapshot(d, item.scene());
 
     const QRectF b = item.box;
-    const auto* s = snapshotOf(item.scene().picture(), item.part.snapshot);
+    const auto* s = snapshotOf(item.picture(), item.part.snapshot);
     if (!s) return;
 
     const bool lit = isSnapshotPointedAt(item);
@@ -126,7 +125,7 @@ void drawSnapshot(Drawing& d, const Item& item) {
         d.firstThatFits({partName(item.part), QString::number(s->number)}, title, b.width() - 8),
         title);
 
-    const auto& plane = std::get<diagram::ControlPlaneLayout>(item.scene().layout().subject);
+    const auto& plane = std::get<diagram::ControlPlaneLayout>(item.layout().subject);
     const double bottom = plane.restore.empty() ? b.bottom() - 4 : plane.restore.y - 1;
     drawSnapshotWorkloads(d, item.scene(), *s, head, bottom);
 }

@@ -17,11 +17,11 @@ bool hasCardOfItsOwn(const story::Step& step, const diagram::RecordBand& band) {
 }
 
 QString spokenTray(const Item& item) {
-    const diagram::Tray& tray = *item.scene().layout().tray();
+    const diagram::Tray& tray = *item.layout().tray();
     std::size_t pods = tray.unseen;
     for (const diagram::PodSlot& slot : tray.waiting) pods += slot.standsFor;
     QStringList said{CanvasText::tr("Waiting for a node: %1 pods").arg(pods)};
-    const cluster::Picture& picture = item.scene().picture();
+    const cluster::Picture& picture = item.picture();
     for (const diagram::TroubleNote& note : tray.notes)
         said << toQString(note.who) + ": " +
                     sentenceText(picture.troubleOf(picture.pods[note.pod]).plain);
@@ -31,12 +31,12 @@ QString spokenTray(const Item& item) {
 bool hasAttention(const Item& item) {
     const Marks& marks = item.scene().marks();
     return !isNothing(marks.dragged) || item.isHovered() || marks.focused == item.part ||
-           item.scene().frame().focus.contains(item.part);
+           item.frame().focus.contains(item.part);
 }
 
 void drawTrayAsRecord(Drawing& d, const Item& item, const QString& record) {
     const QRectF b = item.box;
-    const diagram::Tray& tray = *item.scene().layout().tray();
+    const diagram::Tray& tray = *item.layout().tray();
     drawRecord(d, b, d(Tone::Ink), 2.6);
 
     // The text gets the room that the pods leave, or else the place of the title.
@@ -59,7 +59,7 @@ void drawTrayLabels(Drawing& d, const Item& item, bool withTitle) {
     const QRectF b = item.box;
     if (look.px(12) > b.height()) return;
 
-    const diagram::Tray& tray = *item.scene().layout().tray();
+    const diagram::Tray& tray = *item.layout().tray();
     const Words name{.px = 12, .weight = medium, .ink = look(Tone::InkSoft)};
     if (withTitle)
         d.label({tray.title.x, tray.title.centre().y},
@@ -67,7 +67,7 @@ void drawTrayLabels(Drawing& d, const Item& item, bool withTitle) {
                                 name, tray.title.w),
                 name);
 
-    const cluster::Picture& picture = item.scene().picture();
+    const cluster::Picture& picture = item.picture();
     for (const diagram::TroubleNote& note : tray.notes)
         drawWhy(d, toQt(note.box), toQString(note.who), picture.troubleOf(picture.pods[note.pod]));
     if (tray.unseen > 0 && look.podNamesFit())
@@ -79,15 +79,14 @@ void drawTray(Drawing& d, const Item& item) {
     if (item.box.isEmpty()) return;
 
     // In the Control plane view, the tray also shows the record that a story's step writes.
-    const auto* plane = item.scene().layout().as<diagram::ControlPlaneLayout>();
-    const story::Step* step = plane ? item.scene().frame().step.get() : nullptr;
+    const auto* plane = item.layout().as<diagram::ControlPlaneLayout>();
+    const story::Step* step = plane ? item.frame().step.get() : nullptr;
     const bool stepReports = step && step->reports();
     const bool isElsewhere = stepReports || (step && hasCardOfItsOwn(*step, plane->records));
-    const QString record = step && !isElsewhere && !item.scene().frame().leadsIn()
-                               ? sentenceText(step->record)
-                               : QString();
+    const QString record =
+        step && !isElsewhere && !item.frame().leadsIn() ? sentenceText(step->record) : QString();
 
-    const diagram::Tray& tray = *item.scene().layout().tray();
+    const diagram::Tray& tray = *item.layout().tray();
     const bool empty = tray.waiting.empty() && tray.unseen == 0 && record.isEmpty();
     if (empty && (isElsewhere || !hasAttention(item))) return;
 

@@ -69,9 +69,8 @@ void drawTileRanks(FleetPainter& painter, std::vector<PlacedTile> tiles) {
 }
 
 void drawRanks(Drawing& d, const Item& item) {
-    const std::vector<int> ranks =
-        diagram::ranksOfMachines(item.scene().picture(), *item.scene().frame().whatIf);
-    for (const diagram::WorkerCard& card : item.scene().layout().workers)
+    const std::vector<int> ranks = diagram::ranksOfMachines(item.picture(), *item.frame().whatIf);
+    for (const diagram::WorkerCard& card : item.layout().workers)
         if (ranks[card.machine] > 0)
             drawRank(d, toQt(card.box).topRight() + QPointF(-2, 2), ranks[card.machine]);
 }
@@ -88,12 +87,12 @@ bool isCard(const CanvasScene& scene, const diagram::WorkerCard& tile) {
 }
 
 std::vector<bool> litMachines(const Item& item) {
-    const cluster::Picture& picture = item.scene().picture();
+    const cluster::Picture& picture = item.picture();
     std::vector<bool> lit(picture.machines.size());
     bool any = false;
-    for (const Part& part : item.scene().marks().selected + item.scene().frame().focus)
+    for (const Part& part : item.scene().marks().selected + item.frame().focus)
         if (!part.object.kind.isEmpty()) any = markMachinesOf(picture, part.object, lit) || any;
-    for (const Part& part : item.scene().frame().focus)
+    for (const Part& part : item.frame().focus)
         if (const diagram::WorkerCard* tile = tileOf(item.scene(), part))
             lit[tile->machine] = any = true;
     return any ? lit : std::vector<bool>();
@@ -107,7 +106,7 @@ void drawNamedTile(Drawing& d, const Item& item, const FleetPainter& painter,
     if (head == 0) return;
 
     const Words words{.px = 12, .weight = medium, .ink = d(Tone::Ink), .align = Qt::AlignHCenter};
-    const QString name = toQString(item.scene().picture().machines[tile.machine].spec.name);
+    const QString name = toQString(item.picture().machines[tile.machine].spec.name);
     d.text({tile.box.center().x(), tile.box.y() + 14},
            nameThatFits(d, name, words, tile.box.width() - 6), words);
 }
@@ -115,7 +114,7 @@ void drawNamedTile(Drawing& d, const Item& item, const FleetPainter& painter,
 void drawTiles(const Item& item, FleetPainter& painter, const diagram::FleetCensus& census,
                TileSheet& sheet) {
     constexpr double dimmed = 0.3;
-    const diagram::Layout& layout = item.scene().layout();
+    const diagram::Layout& layout = item.layout();
     const diagram::Fleet& fleet = *layout.fleet;
     const std::vector<bool> lit = litMachines(item);
     Drawing& d = painter.drawing();
@@ -134,10 +133,8 @@ void drawTiles(const Item& item, FleetPainter& painter, const diagram::FleetCens
             continue;
         }
 
-        const std::string& machine = item.scene().picture().machines[tile.machine].spec.name;
-        if (!item.scene().showsAll() &&
-            !item.scene().shows({.kind = Part::Kind::Machine, .machine = toQString(machine)}))
-            continue;
+        const std::string& machine = item.picture().machines[tile.machine].spec.name;
+        if (!item.scene().showsAll() && !item.scene().shows(machinePart(machine))) continue;
         tiles.push_back({tile.machine, box, census.tiles[i], !lit.empty() && !isLit});
     }
 
@@ -169,10 +166,9 @@ void drawTileMarks(const Item& item, FleetPainter& painter) {
 QString spokenTile(const Item& item) {
     using diagram::NodeResource;
     const cluster::MachinePicture& m = machineOf(item);
-    const diagram::Fleet& fleet = *item.scene().layout().fleet;
-    const auto tile =
-        std::size_t(tileOf(item.scene(), item.part) - item.scene().layout().workers.data());
-    const auto table = cluster::podTableOf(item.scene().picture());
+    const diagram::Fleet& fleet = *item.layout().fleet;
+    const auto tile = std::size_t(tileOf(item.scene(), item.part) - item.layout().workers.data());
+    const auto table = cluster::podTableOf(item.picture());
     QStringList lines{spokenMachine(item),
                       namesOfZone(fleet, fleet.zoneOf[tile]).first() + ", " +
                           nameOfPool(fleet, fleet.poolOf[tile]),
@@ -183,15 +179,14 @@ QString spokenTile(const Item& item) {
     for (const std::string& taint : m.taints)
         lines << CanvasText::tr("taint %1").arg(toQString(taint));
     constexpr qsizetype mostLines = 9;
-    for (const cluster::FaultPicture& fault : item.scene().picture().faults)
+    for (const cluster::FaultPicture& fault : item.picture().faults)
         if ((fault.kind || fault.process.valid()) &&
             std::ranges::count(fault.machines, item.index) > 0)
             lines << sentenceText(fault.says);
     for (const std::uint32_t here : table->on(item.index)) {
         if (!m.ready || lines.size() >= mostLines) break;
-        const cluster::PodPicture& pod = item.scene().picture().pods[here];
-        if (const cluster::Trouble trouble = item.scene().picture().troubleOf(pod);
-            !trouble.empty())
+        const cluster::PodPicture& pod = item.picture().pods[here];
+        if (const cluster::Trouble trouble = item.picture().troubleOf(pod); !trouble.empty())
             lines << QStringLiteral("%1: %2").arg(toQString(pod.name), toQString(trouble.word));
     }
     return lines.join('\n');
@@ -269,8 +264,7 @@ void addFleet(SceneItems& items) {
     const diagram::Layout& layout = items.scene.layout();
     const auto draw = [&layout, &sheet = *items.tileSheet,
                        kept = KeptCensus()](Drawing& d, const Item& item) mutable {
-        const diagram::FleetCensus& census =
-            kept.of(item.scene().frame(), *layout.fleet, layout.workers);
+        const diagram::FleetCensus& census = kept.of(item.frame(), *layout.fleet, layout.workers);
         FleetPainter painter(d, layout, census, item.scene().seen());
         if (item.scene().showsAll()) painter.draw();
         drawTiles(item, painter, census, sheet);

@@ -54,12 +54,11 @@ double widthOfBadge(const Look& look, const cluster::FaultPicture& fault,
 void addFault(SceneItems& items, std::size_t index, const diagram::Box& box) {
     const cluster::FaultPicture& fault = items.scene.picture().faults[index];
     const auto draw = [fault](Drawing& d, const Item& item) {
-        drawLabelOfFault(d, item.box, fault, item.scene().picture(),
-                         item.isHovered() && !hasAmount(fault));
+        drawLabelOfFault(d, item.box, fault, item.picture(), item.isHovered() && !hasAmount(fault));
     };
     const auto spoken = [](const Item& item) {
         return CanvasText::tr("%1; Delete repairs it")
-            .arg(sentenceText(item.scene().picture().faults[item.part.fault].says));
+            .arg(sentenceText(item.picture().faults[item.part.fault].says));
     };
     items.add({.key = "fault " + toQString(fault.says.text()),
                .part = {.kind = Part::Kind::Fault, .fault = quint32(index)},

@@ -44,6 +44,22 @@ Look ItemUnits::lookOf(Look ofScene) const {
     return ofScene;
 }
 
+const Frame& Item::frame() const {
+    return scene().frame();
+}
+
+const cluster::Picture& Item::picture() const {
+    return scene().picture();
+}
+
+const diagram::Layout& Item::layout() const {
+    return scene().layout();
+}
+
+const diagram::Pose& Item::pose() const {
+    return scene().pose();
+}
+
 bool Item::isSelected() const {
     return part && scene().marks().selected.contains(part);
 }

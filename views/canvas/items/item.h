@@ -7,9 +7,15 @@
 
 #include <functional>
 
+namespace maqueta::diagram {
+struct Layout;
+struct Pose;
+} // namespace maqueta::diagram
+
 namespace maqueta::views {
 
 class CanvasScene;
+struct Frame;
 
 // Above one another, from the ground up. Roads pass under a bridge, and messages with them.
 namespace level {
@@ -67,6 +73,11 @@ struct Item {
     const CanvasScene* owner = nullptr;
 
     const CanvasScene& scene() const { return *owner; }
+    const Frame& frame() const;
+    const cluster::Picture& picture() const;
+    const diagram::Layout& layout() const;
+    const diagram::Pose& pose() const;
+
     QRectF target() const { return units.toScene(box); }
     bool isLookedAt() const; // The frame's focus or the selection has it, or the focus is empty.
     bool isSelected() const;

@@ -215,9 +215,9 @@ void drawDrainingFrame(Drawing& d, const QRectF& box, double left, const QColor&
 
 void drawWaits(Drawing& d, const Item& item) {
     const Look& look = d.look();
-    const std::vector<diagram::Ring>& rings = item.scene().pose().rings;
+    const std::vector<diagram::Ring>& rings = item.pose().rings;
     for (const diagram::Ring& ring : rings) {
-        const diagram::WorkerCard* card = item.scene().layout().worker(ring.machine);
+        const diagram::WorkerCard* card = item.layout().worker(ring.machine);
         const bool isLost = ring.kind != diagram::Wait::Kind::LeaderLease && card &&
                             !card->isTile() && !card->isInside;
         if (isLost && endsFirst(ring, rings))
@@ -238,9 +238,9 @@ void drawWaits(Drawing& d, const Item& item) {
 void drawWaitingMembers(Drawing& d, const Item& item) {
     const Look& look = d.look();
     const double size = look.presenting ? 1.25 : 1;
-    for (const diagram::ElectionTimer& timer : item.scene().pose().timers)
+    for (const diagram::ElectionTimer& timer : item.pose().timers)
         drawDrainingFrame(d, toQt(timer.chip), timer.left, look(Tone::Leader));
-    for (const diagram::Hourglass& glass : item.scene().pose().hourglasses)
+    for (const diagram::Hourglass& glass : item.pose().hourglasses)
         drawHourglass(d, toQt(glass.at), glass.left, size);
 }
 

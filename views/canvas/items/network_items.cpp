@@ -48,13 +48,13 @@ QString areaName(const diagram::ZoneArea& area) {
 
 void drawZones(Drawing& d, const Item& item) {
     const Look& look = d.look();
-    for (const diagram::ZoneArea& zone : item.scene().layout().zones) {
+    for (const diagram::ZoneArea& zone : item.layout().zones) {
         const QRectF b = toQt(zone.box);
         d.box(b, 16, look(Tone::Road), look(Tone::Line), look.stroke(1.2));
         const Words words{.px = 13, .weight = semiBold, .ink = look(Tone::InkSoft)};
         const double line = b.y() + 18 + look.px(13) * 0.1;
         Crossings ramps;
-        for (const diagram::WorkerCard& card : item.scene().layout().workers)
+        for (const diagram::WorkerCard& card : item.layout().workers)
             for (std::size_t i = 1; i < card.ramp.points.size(); ++i)
                 if (const diagram::Point p = card.ramp.points[i - 1], q = card.ramp.points[i];
                     std::min(p.y, q.y) < line && std::max(p.y, q.y) > line - look.px(13))
@@ -78,8 +78,8 @@ cablesOf(const diagram::Layout& layout) {
 }
 
 void drawRamps(Drawing& d, const Item& item) {
-    const diagram::Layout& layout = item.scene().layout();
-    const cluster::Picture& picture = item.scene().picture();
+    const diagram::Layout& layout = item.layout();
+    const cluster::Picture& picture = item.picture();
     const auto broken = [&](std::uint32_t machine) {
         return picture.machines[machine].exists && !picture.machines[machine].plugged;
     };
@@ -90,7 +90,7 @@ void drawRamps(Drawing& d, const Item& item) {
     };
     for (const auto& [machine, road] : cablesOf(layout)) {
         drawRamp(d, *road, 6, broken(machine) || cutOff(machine));
-        if (d.look().controls && item.scene().frame().switches && !broken(machine))
+        if (d.look().controls && item.frame().switches && !broken(machine))
             drawPlug(d, toQt(road->points.front()), road->points.front().y > road->points.back().y,
                      Tone::InkSoft);
     }
@@ -130,7 +130,7 @@ void drawHighway(Drawing& d, const Item& item) {
     const Look& look = d.look();
     const QRectF b = item.box;
     const double round = std::min(28.0, b.height() / 2);
-    const auto& gaps = item.scene().layout().gaps;
+    const auto& gaps = item.layout().gaps;
     const auto first = std::ranges::find_if(gaps, [](const diagram::Gap& g) { return bool(g.x); });
     if (first == gaps.end())
         return d.box(b, round, look(Tone::Road), look(Tone::RoadLine), look.stroke(1.6));
@@ -155,8 +155,8 @@ void drawHighway(Drawing& d, const Item& item) {
 }
 
 void drawFaultyWays(Drawing& d, const Item& item) {
-    const diagram::Router router(item.scene().picture(), item.scene().layout());
-    for (const cluster::FaultPicture& fault : item.scene().picture().faults) {
+    const diagram::Router router(item.picture(), item.layout());
+    for (const cluster::FaultPicture& fault : item.picture().faults) {
         if (!fault.isWay()) continue;
         const diagram::Road road = router.between(fault.machines[0], fault.others[0]);
         if (road.points.size() >= 2) drawFaultyWay(d, road, fault.oneWay);
@@ -164,12 +164,12 @@ void drawFaultyWays(Drawing& d, const Item& item) {
 }
 
 bool isNetworkInFocus(const Item& item) {
-    const QVector<Part>& focus = item.scene().frame().focus;
+    const QVector<Part>& focus = item.frame().focus;
     return focus.isEmpty() || focus.contains(Part{.kind = Part::Kind::Network});
 }
 
 QString spokenNetwork(const Item& item) {
-    const auto* traffic = item.scene().layout().as<diagram::TrafficLayout>();
+    const auto* traffic = item.layout().as<diagram::TrafficLayout>();
     const QString request = traffic ? toQString(traffic->spoken).simplified() : QString();
     return partName(item.part) + (request.isEmpty() ? request : ", " + request);
 }

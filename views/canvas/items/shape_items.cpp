@@ -17,22 +17,21 @@ QColor colourOfHue(const CanvasScene& scene, const diagram::ShapeHue& hue) {
 }
 
 const diagram::DrawnShape& shapeOf(const Item& item) {
-    return item.scene().layout().shapes.shapes[item.index];
+    return item.layout().shapes.shapes[item.index];
 }
 
 // What is written on a machine's card, such as a count of its pods, is shown with the machine.
 bool isShapeShown(const Item& item) {
     const auto isOnShownCard = [&](const diagram::WorkerCard& card) {
-        const std::string& name = item.scene().picture().machines[card.machine].spec.name;
-        return liesWhollyIn(shapeOf(item).box, card.box) &&
-               item.scene().shows({.kind = Part::Kind::Machine, .machine = toQString(name)});
+        const std::string& name = item.picture().machines[card.machine].spec.name;
+        return liesWhollyIn(shapeOf(item).box, card.box) && item.scene().shows(machinePart(name));
     };
     return item.scene().shows(item.part) ||
-           std::ranges::any_of(item.scene().layout().workers, isOnShownCard);
+           std::ranges::any_of(item.layout().workers, isOnShownCard);
 }
 
 bool isShapePointedAt(const Item& item) {
-    const Frame& frame = item.scene().frame();
+    const Frame& frame = item.frame();
     return frame.teaches && frame.focus.contains(item.part) && frame.spokenOf.contains(item.part);
 }
 
@@ -42,11 +41,10 @@ bool isShapeInFocus(const Item& item) {
 
 void drawShapeItem(Drawing& d, const Item& item) {
     using Shape = diagram::DrawnShape;
-    if (shapeOf(item).awaitsPacket && item.scene().pose().arrow.drawn < 1) return;
+    if (shapeOf(item).awaitsPacket && item.pose().arrow.drawn < 1) return;
 
     const auto drawShape = [&](const Shape& shape) {
-        drawListedShape(d, shape, colourOfHue(item.scene(), shape.hue),
-                        item.scene().layout().fit.words);
+        drawListedShape(d, shape, colourOfHue(item.scene(), shape.hue), item.layout().fit.words);
     };
     if (!isShapePointedAt(item)) return drawShape(shapeOf(item));
 
@@ -59,9 +57,9 @@ void drawShapeItem(Drawing& d, const Item& item) {
 }
 
 void drawShapeLines(Drawing& d, const Item& item) {
-    const double words = item.scene().layout().fit.words;
-    for (diagram::DrawnLine line : item.scene().layout().shapes.lines) {
-        const double part = item.scene().pose().arrow.drawn;
+    const double words = item.layout().fit.words;
+    for (diagram::DrawnLine line : item.layout().shapes.lines) {
+        const double part = item.pose().arrow.drawn;
         const bool travels = line.kind == diagram::DrawnLine::Kind::Packet && part < 1;
         if (travels) line.road = line.road.upTo(part);
 
@@ -72,11 +70,11 @@ void drawShapeLines(Drawing& d, const Item& item) {
 }
 
 void drawDotsOnLines(Drawing& d, const Item& item) {
-    const Frame& frame = item.scene().frame();
-    const double words = item.scene().layout().fit.words;
+    const Frame& frame = item.frame();
+    const double words = item.layout().fit.words;
     if (!frame.film || frame.reducedMotion) return;
 
-    for (const diagram::DrawnLine& line : item.scene().layout().shapes.lines)
+    for (const diagram::DrawnLine& line : item.layout().shapes.lines)
         drawStreamDots(d, line, colourOfHue(item.scene(), line.hue), words,
                        frame.movieMs / std::max(1.0, frame.speed));
 }
@@ -84,12 +82,11 @@ void drawDotsOnLines(Drawing& d, const Item& item) {
 Part partOfShape(const api::ObjectId& id) {
     if (id.kind == "Visitors") return visitorsPart(id.name);
     if (id.kind == "Tray") return {.kind = Part::Kind::Tray};
-    if (id.kind == "Machine") return {.kind = Part::Kind::Machine, .machine = toQString(id.name)};
+    if (id.kind == "Machine") return machinePart(id.name);
     if (id.kind == "etcd" || id.kind == "kubelet")
-        return {.kind = Part::Kind::Process,
-                .machine = toQString(id.name),
-                .process =
-                    id.kind == "etcd" ? cluster::ProcessKind::Etcd : cluster::ProcessKind::Kubelet};
+        return processPart(id.kind == "etcd" ? cluster::ProcessKind::Etcd
+                                             : cluster::ProcessKind::Kubelet,
+                           toQString(id.name));
     return id.empty() ? Part() : partOf(id);
 }
 

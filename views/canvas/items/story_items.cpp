@@ -17,9 +17,9 @@ namespace {
 constexpr double lineWidth = 4, headLength = 13, headWidth = 17;
 
 void drawArrow(Drawing& d, const Item& item) {
-    const diagram::Arrow& arrow = item.scene().pose().arrow;
+    const diagram::Arrow& arrow = item.pose().arrow;
     if (arrow.roads.empty()) return;
-    const bool missing = item.scene().frame().step && item.scene().frame().step->missing;
+    const bool missing = item.frame().step && item.frame().step->missing;
     const QColor ink = d(missing ? Tone::Failed : Tone::Ink);
     for (const diagram::Road& whole : arrow.roads) {
         const diagram::Road road = whole.upTo(arrow.drawn);
@@ -47,8 +47,8 @@ void drawArrow(Drawing& d, const Item& item) {
 }
 
 void drawArrowLabel(Drawing& d, const Item& item) {
-    const diagram::Arrow& arrow = item.scene().pose().arrow;
-    const Frame& frame = item.scene().frame();
+    const diagram::Arrow& arrow = item.pose().arrow;
+    const Frame& frame = item.frame();
     if (!frame.step || arrow.roads.empty() || arrow.drawn < 0.5 || frame.leadsIn()) return;
 
     const story::Step& step = *frame.step;
@@ -112,7 +112,7 @@ void drawOneCargo(Drawing& d, const CanvasScene& scene, const diagram::Cargo& ca
 }
 
 void drawCargo(Drawing& d, const Item& item) {
-    const diagram::LeadIn& leadIn = item.scene().pose().leadIn;
+    const diagram::LeadIn& leadIn = item.pose().leadIn;
 
     if (const auto& ballot = leadIn.ballot) {
         const double px = d.look().px(12);
@@ -135,18 +135,18 @@ void drawLessonLabels(Drawing& d, const Item& item) {
                       .align = Qt::AlignHCenter,
                       .above = true};
     int count = 0;
-    for (const auto& [part, text] : item.scene().frame().labels) {
+    for (const auto& [part, text] : item.frame().labels) {
         const QRectF its = item.scene().boxOf(part);
         if (its.isEmpty()) continue;
         QRectF pill(0, 0, d.width(text, words) + 18, d.look().px(14) + 10);
         pill.moveCenter({its.center().x(), its.bottom() + pill.height() / 2 - 3});
-        if (part.kind != Part::Kind::Machine && !item.scene().layout().grid() &&
+        if (part.kind != Part::Kind::Machine && !item.layout().grid() &&
             its.width() > 2 * pill.width())
             pill.moveBottomRight(its.bottomRight() - QPointF(8, 5));
-        if (part.kind == Part::Kind::Machine && item.scene().layout().grid())
+        if (part.kind == Part::Kind::Machine && item.layout().grid())
             pill.moveBottom(its.bottom() - 2.4 * d.look().px(12));
         // A pod's name stands below it, and in the grid its neighbours stand beside it.
-        if (part.object.is(api::Kind::Pod) && item.scene().layout().grid())
+        if (part.object.is(api::Kind::Pod) && item.layout().grid())
             pill.moveCenter({its.center().x(), its.top() - pill.height() / 2 - 4});
         else if (part.object.is(api::Kind::Pod))
             pill.moveCenter({its.right() + 12 + pill.width() / 2, its.center().y()});

@@ -141,10 +141,10 @@ std::map<const diagram::PodSlot*, VisitSum> visitSumsOf(const cluster::Picture& 
 std::vector<std::int32_t> drawVisitFigures(Drawing& d, const Item& item,
                                            const diagram::VisitRates& rates) {
     std::vector<std::int32_t> said;
-    if (d.look().px(12) > item.scene().layout().fit.words + 0.5) return said;
+    if (d.look().px(12) > item.layout().fit.words + 0.5) return said;
 
-    const cluster::Picture& picture = item.scene().picture();
-    for (const diagram::WorkerCard& card : item.scene().layout().workers) {
+    const cluster::Picture& picture = item.picture();
+    for (const diagram::WorkerCard& card : item.layout().workers) {
         if (card.isTile()) continue;
         for (const auto& [slot, sum] : visitSumsOf(picture, card, rates))
             if (drawVisitFigure(d, *slot, sum.gets, sum.loses))
@@ -154,9 +154,9 @@ std::vector<std::int32_t> drawVisitFigures(Drawing& d, const Item& item,
 }
 
 void drawEntrance(Drawing& d, const Item& item) {
-    const diagram::Layout& layout = item.scene().layout();
+    const diagram::Layout& layout = item.layout();
     const Words words = boldWords(d);
-    const QString text = visitorsText(item.scene().picture());
+    const QString text = visitorsText(item.picture());
     const double px = d.look().px(12), h = 1.5 * px;
     const QRectF pill(layout.highway.x, layout.highway.centre().y - h / 2, d.width(text, words) + h,
                       h);
@@ -168,8 +168,8 @@ void drawEntrance(Drawing& d, const Item& item) {
 // The road's right end tells how many visits are lost in all, and the largest of these losses. Or
 // else it tells what a dot stands for.
 void drawRoadNote(Drawing& d, const Item& item, const std::vector<diagram::VisitLoss>& losses) {
-    const cluster::Picture& picture = item.scene().picture();
-    const diagram::Layout& layout = item.scene().layout();
+    const cluster::Picture& picture = item.picture();
+    const diagram::Layout& layout = item.layout();
     const double px = d.look().px(12), h = 1.5 * px, y = layout.highway.centre().y;
     const NetworkSign sign = networkSign(item.scene(), d.look());
     const bool signHere = !sign.text.isEmpty() && sign.box.x() > layout.highway.centre().x;
@@ -180,12 +180,12 @@ void drawRoadNote(Drawing& d, const Item& item, const std::vector<diagram::Visit
     const double room = right - (hasBalancer ? plane->loadBalancer.right() : entrance) - 3 * px;
     const cluster::VisitSummary lately = picture.visits().lately;
     if (lately.failed == 0) {
-        if (!item.scene().pose().arrow.roads.empty()) return; // It would strike the words through.
+        if (!item.pose().arrow.roads.empty()) return; // It would strike the words through.
 
         const std::int64_t perDot = diagram::visitsPerDot(picture);
         QStringList parts;
         if (isEntranceTaken(layout)) parts << visitorsText(picture);
-        if (perDot > 1 && !item.scene().frame().reducedMotion)
+        if (perDot > 1 && !item.frame().reducedMotion)
             parts << CanvasText::tr("1 dot = %1 visits").arg(perDot);
 
         const Words words = softWords(d, Qt::AlignRight);
@@ -216,12 +216,12 @@ void drawRoadNote(Drawing& d, const Item& item, const std::vector<diagram::Visit
 }
 
 void drawVisitDots(Drawing& d, const Item& item) {
-    const Frame& frame = item.scene().frame();
-    const cluster::Picture& picture = item.scene().picture();
+    const Frame& frame = item.frame();
+    const cluster::Picture& picture = item.picture();
     const Look& look = d.look();
     // Dots pass below words, and below whatever else is read.
     QVector<QRectF> covered = item.scene().placer().words();
-    for (const diagram::WorkerCard& card : item.scene().layout().workers)
+    for (const diagram::WorkerCard& card : item.layout().workers)
         if (!card.isTile() && card.bars) covered << toQt(card.load).adjusted(0, 4, 0, -4);
     if (const diagram::Board* board = item.scene().board())
         for (const diagram::Element& element : board->elements)
@@ -229,10 +229,10 @@ void drawVisitDots(Drawing& d, const Item& item) {
                 element.form == diagram::Element::Form::Sign)
                 covered << toQt(element.box);
     // Only the sign of a lost visit lies on a pod.
-    const QVector<QRectF> withPods = covered + boxesOfPods(item.scene().layout());
+    const QVector<QRectF> withPods = covered + boxesOfPods(item.layout());
 
-    for (const diagram::VisitDot& dot : diagram::visitDotsAt(
-             picture, item.scene().layout(), *frame.film, frame.movieMs, frame.speed)) {
+    for (const diagram::VisitDot& dot :
+         diagram::visitDotsAt(picture, item.layout(), *frame.film, frame.movieMs, frame.speed)) {
         const QPointF at = toQt(dot.at);
         // A ring spreads from a lost dot. It grows in steps, so the stock has each of them.
         const double spread = dot.lost ? 1 + std::round(*dot.lost * 8) / 10 : 1;
@@ -261,8 +261,8 @@ void drawVisitDots(Drawing& d, const Item& item) {
 }
 
 void drawVisits(Drawing& d, const Item& item) {
-    const cluster::Picture& picture = item.scene().picture();
-    const diagram::Layout& layout = item.scene().layout();
+    const cluster::Picture& picture = item.picture();
+    const diagram::Layout& layout = item.layout();
     if (picture.visitors.empty()) return;
     const diagram::VisitRates rates = diagram::visitRatesOf(picture);
     const std::vector<std::int32_t> said = drawVisitFigures(d, item, rates);
@@ -275,7 +275,7 @@ void drawVisits(Drawing& d, const Item& item) {
         });
         drawRoadNote(d, item, unsaid);
     }
-    if (item.scene().frame().film && !item.scene().frame().reducedMotion) drawVisitDots(d, item);
+    if (item.frame().film && !item.frame().reducedMotion) drawVisitDots(d, item);
     for (const diagram::VisitLoss& loss : rates.losses)
         if (const auto at = diagram::placeOfLoss(picture, layout, loss.step))
             drawLostVisit(d, toQt(*at));

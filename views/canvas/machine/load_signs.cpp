@@ -103,12 +103,11 @@ void drawRequests(Drawing& d, const Item& item, const diagram::WorkerCard& card)
     if (d.look().px(12) > line.height()) return;
 
     // A countdown may need the room.
-    if (std::ranges::count(item.scene().pose().rings, card.machine, &diagram::Ring::machine) > 0)
-        return;
+    if (std::ranges::count(item.pose().rings, card.machine, &diagram::Ring::machine) > 0) return;
 
     // All cards say it in the same way, whatever their numbers are.
     const QString both = CanvasText::tr("Requested: CPU %1 % · Memory %2 %");
-    const bool isOfCpu = scarcerResourceOf(item.scene().picture()) == diagram::NodeResource::Cpu;
+    const bool isOfCpu = scarcerResourceOf(item.picture()) == diagram::NodeResource::Cpu;
     const QString scarcer =
         isOfCpu ? CanvasText::tr("Requested: CPU %1 %") : CanvasText::tr("Requested: Memory %1 %");
     const int cpuPercent = qRound(cpu.requested * 100),
@@ -124,12 +123,12 @@ void drawRequests(Drawing& d, const Item& item, const diagram::WorkerCard& card)
 // The needle of what is used shows only while a lesson speaks of this worker, and so explains it.
 void drawOneBar(Drawing& d, const Item& item, const QRectF& line) {
     const cluster::MachinePicture& node = machineOf(item);
-    const diagram::NodeResource resource = scarcerResourceOf(item.scene().picture());
+    const diagram::NodeResource resource = scarcerResourceOf(item.picture());
     const auto [used, all] = resource == diagram::NodeResource::Cpu
                                  ? std::pair(node.usedCpuMilli, node.allocatableCpuMilli)
                                  : std::pair(node.usedMemory, node.allocatableMemory);
 
-    const bool hasNeedle = all > 0 && item.scene().frame().spokenOf.contains(item.part);
+    const bool hasNeedle = all > 0 && item.frame().spokenOf.contains(item.part);
     drawRequestedShare(d, line, requestedOf(node, resource), node.ready,
                        hasNeedle ? std::optional(double(used) / double(all)) : std::nullopt);
 }

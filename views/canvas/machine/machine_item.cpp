@@ -40,8 +40,8 @@ QString spokenReady(const cluster::Picture& picture, const cluster::MachinePictu
 
 // The colour of its side, while the network is cut and it is on one.
 std::optional<Tone> sideOfCut(const Item& item) {
-    for (const diagram::Gap& gap : item.scene().layout().gaps) {
-        const cluster::FaultPicture& cut = item.scene().picture().faults[gap.fault];
+    for (const diagram::Gap& gap : item.layout().gaps) {
+        const cluster::FaultPicture& cut = item.picture().faults[gap.fault];
         for (const bool a : {true, false}) {
             const auto& side = a ? cut.machines : cut.others;
             if (std::find(side.begin(), side.end(), item.index) != side.end()) return sideTone(a);
@@ -101,7 +101,7 @@ void drawFact(Drawing& d, const Item& item, const diagram::PlacedFact& placed) {
 // In etcd's view, what stands on a machine tells of its member and its pods.
 QStringList textsOnMachine(const Item& item) {
     QStringList texts;
-    for (const diagram::DrawnShape& shape : item.scene().layout().shapes.shapes)
+    for (const diagram::DrawnShape& shape : item.layout().shapes.shapes)
         if (!shape.texts.empty() && item.box.contains(toQt(shape.box)))
             texts << toQString(base::joined(shape.texts, " ", &diagram::DrawnText::text));
     return texts;
@@ -112,7 +112,7 @@ QStringList textsOnMachine(const Item& item) {
 Item machineItem(const SceneItems& items, std::uint32_t machine, const diagram::Box& box) {
     const QString name = toQString(items.scene.picture().machines[machine].spec.name);
     return {.key = name,
-            .part = {.kind = Part::Kind::Machine, .machine = name},
+            .part = machinePart(name),
             .box = toQt(box),
             .level = level::card,
             .index = machine,
@@ -133,19 +133,19 @@ QString spokenMachine(const Item& item) {
         facts << CanvasText::tr("a guess: the provider runs it, and the dump does not show it");
     if (m.spec.isNode())
         facts << (!m.registered ? CanvasText::tr("not a Node yet")
-                  : m.ready     ? spokenReady(item.scene().picture(), m)
+                  : m.ready     ? spokenReady(item.picture(), m)
                                 : CanvasText::tr("the API says NotReady"));
-    if (const base::Sentence why = item.scene().picture().why(m, cluster::Wording::Plain);
+    if (const base::Sentence why = item.picture().why(m, cluster::Wording::Plain);
         !why.empty() && m.on && m.plugged)
         facts << sentenceText(why);
-    if (m.on && m.spec.isNode() && item.scene().layout().as<diagram::TrafficLayout>())
+    if (m.on && m.spec.isNode() && item.layout().as<diagram::TrafficLayout>())
         facts << spokenTrafficOf(m);
     if (m.unschedulable) facts << CanvasText::tr("cordoned");
     if (m.leaving) facts << CanvasText::tr("its etcd member leaves first");
-    for (const diagram::Ring& ring : item.scene().pose().rings)
-        if (&item.scene().picture().machines[ring.machine] == &m) facts << ringText(ring);
+    for (const diagram::Ring& ring : item.pose().rings)
+        if (&item.picture().machines[ring.machine] == &m) facts << ringText(ring);
 
-    if (item.scene().layout().as<diagram::StoreLayout>()) facts << textsOnMachine(item);
+    if (item.layout().as<diagram::StoreLayout>()) facts << textsOnMachine(item);
     return facts.join(", ");
 }
 
@@ -160,7 +160,7 @@ bool isMachineInFocus(const Item& item) {
 
 void drawMachineGround(Drawing& d, const Item& item) {
     const Look& look = d.look();
-    const diagram::MachinePose* pose = item.scene().pose().ofMachine(std::uint32_t(item.index));
+    const diagram::MachinePose* pose = item.pose().ofMachine(std::uint32_t(item.index));
 
     const bool known = machineOf(item).exists && !machineOf(item).spec.managed;
     const auto side = sideOfCut(item);
@@ -168,7 +168,7 @@ void drawMachineGround(Drawing& d, const Item& item) {
     const QVector<Part>& lit = item.scene().spotlight().lit;
     // In Traffic, a dark border would look like a part of the way.
     const bool told = (lit.contains(item.part) || lit.contains(kubelet)) &&
-                      !item.scene().layout().as<diagram::TrafficLayout>();
+                      !item.layout().as<diagram::TrafficLayout>();
     d.box(item.box, item.corner, look(machineOf(item).on ? Tone::Panel : Tone::DarkMachine),
           item.border(look, !machineOf(item).on && machineOf(item).exists ? Tone::Failed
                             : told                                        ? Tone::Ink
@@ -210,9 +210,8 @@ diagram::MachineFacts shownFactsOf(const Item& item, bool saysFault) {
 QList<QRectF> drawFacts(Drawing& d, const Item& item, const diagram::MachineFacts& facts,
                         std::span<const diagram::FactLine> lines) {
     // Names are a little smaller in the forms that have no head.
-    const bool isInStrip = item.units.followsView ||
-                           item.scene().layout().as<diagram::StoreLayout>() ||
-                           item.scene().layout().as<diagram::WorkerLayout>();
+    const bool isInStrip = item.units.followsView || item.layout().as<diagram::StoreLayout>() ||
+                           item.layout().as<diagram::WorkerLayout>();
     const double largestName = !isInStrip ? 16 : item.units.followsView ? 13 : diagram::smallWords;
 
     QList<QRectF> taken;

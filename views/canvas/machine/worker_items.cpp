@@ -42,8 +42,7 @@ void drawKubelet(Drawing& d, const Item& item, const QRectF& box, const QList<QR
     if (item.scene().spotlight().actor == kubeletOf(item))
         return drawActingKubelet(d, box.adjusted(0, -1, 0, 1));
 
-    const auto* kubelet =
-        item.scene().picture().processOn(&machineOf(item), cluster::ProcessKind::Kubelet);
+    const auto* kubelet = item.picture().processOn(&machineOf(item), cluster::ProcessKind::Kubelet);
     drawEar(d, {box.x() + 6, box.center().y()}, kubelet && kubelet->running);
 
     const QString name = QStringLiteral("kubelet");
@@ -57,7 +56,7 @@ void drawKubelet(Drawing& d, const Item& item, const QRectF& box, const QList<QR
 // The time until the controllers give the node or its pods up. Returns whether there is one.
 bool drawCountdown(Drawing& d, const Item& item, const diagram::WorkerCard& card) {
     const diagram::Ring* ring =
-        base::findBy(item.scene().pose().rings, &diagram::Ring::machine, card.machine);
+        base::findBy(item.pose().rings, &diagram::Ring::machine, card.machine);
     if (!ring) return false;
 
     const QRectF box = toQt(card.load);
@@ -86,7 +85,7 @@ bool drawsNotes(const Item& item, const diagram::WorkerCard& card) {
 }
 
 void drawNotes(Drawing& d, const Item& item, const diagram::WorkerCard& card) {
-    const cluster::Picture& picture = item.scene().picture();
+    const cluster::Picture& picture = item.picture();
     const auto draw = [&](const diagram::Box& where, const std::string& who,
                           const cluster::Trouble& trouble, Tone tone) {
         if (where.empty() || (trouble.empty() && trouble.plain.empty())) return;
@@ -173,11 +172,11 @@ void drawFoot(Drawing& d, const Item& item, const diagram::WorkerCard& card, boo
 
 // In etcd's view, a lesson or a story points at a member by its machine.
 bool isPointedAtInStore(const Item& item) {
-    const Frame& frame = item.scene().frame();
-    const bool isMeantAsMember =
-        frame.teaches && machineOf(item).spec.role == frame.picture->etcdRole &&
-        frame.focus.contains({.kind = Part::Kind::Process, .process = cluster::ProcessKind::Etcd});
-    return item.scene().layout().as<diagram::StoreLayout>() &&
+    const Frame& frame = item.frame();
+    const bool isMeantAsMember = frame.teaches &&
+                                 machineOf(item).spec.role == frame.picture->etcdRole &&
+                                 frame.focus.contains(processPart(cluster::ProcessKind::Etcd));
+    return item.layout().as<diagram::StoreLayout>() &&
            (isMeantAsMember || base::findBy(frame.focus, &Part::machine, item.part.machine));
 }
 
@@ -207,8 +206,8 @@ void drawWorker(Drawing& d, const Item& item, const diagram::WorkerCard& card, b
 
 // A story dims the rows of the grid, and never its columns.
 bool isWorkerInFocus(const Item& item, MachineForm form) {
-    const bool staysLit = form == MachineForm::Strip ||
-                          (form == MachineForm::Column && !item.scene().frame().teaches);
+    const bool staysLit =
+        form == MachineForm::Strip || (form == MachineForm::Column && !item.frame().teaches);
     return staysLit || isMachineInFocus(item);
 }
 

@@ -122,7 +122,7 @@ QString spokenNote(const Item& item) {
 bool isNoteShown(const Item& item) {
     if (item.scene().shows(item.part)) return true;
     const diagram::Things things =
-        diagram::thingsOf(item.scene().picture(), item.scene().layout(), {noteOf(item).note});
+        diagram::thingsOf(item.picture(), item.layout(), {noteOf(item).note});
     const QRectF held = toQt(things.boxOf(diagram::thingsHeldBy(noteOf(item).note)));
     return std::ranges::any_of(item.scene().walk(), [&](const Part& part) {
         return part.kind != Part::Kind::Note && item.scene().shows(part) &&

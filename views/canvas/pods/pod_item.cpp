@@ -44,7 +44,7 @@ bool isHeldInTray(const CanvasScene& scene, const cluster::PodPicture& pod) {
 
 bool isPodInFocus(const Item& item) {
     if (item.isLookedAt()) return true;
-    const cluster::Picture& now = item.scene().picture();
+    const cluster::Picture& now = item.picture();
 
     const cluster::PodPicture& pod = now.pods[item.index];
     // A lesson dims little, and such a pod would have too little contrast. A story spares trouble.
@@ -55,14 +55,14 @@ bool isPodInFocus(const Item& item) {
     if (item.scene().spotlight().records &&
         item.scene().spotlight().actor.kind == Part::Kind::Snapshot)
         return !pod.running;
-    const QVector<Part>& focus = item.scene().frame().focus;
+    const QVector<Part>& focus = item.frame().focus;
     return std::ranges::any_of(focus, [&](const Part& part) { return belongsTo(now, pod, part); });
 }
 
 QString spokenPod(const Item& item, std::size_t standsFor) {
-    const cluster::PodPicture& pod = item.scene().picture().pods[item.index];
+    const cluster::PodPicture& pod = item.picture().pods[item.index];
     const QString said =
-        QStringLiteral("%1, %2").arg(toQString(pod.name), podInWords(item.scene().picture(), pod));
+        QStringLiteral("%1, %2").arg(toQString(pod.name), podInWords(item.picture(), pod));
     if (standsFor > 1) return CanvasText::tr("%1 pods, such as %2").arg(standsFor).arg(said);
     return item.scene().marks().victims.contains(item.part)
                ? said + ", " + DropText::tr("makes room for the selected pod")
@@ -101,7 +101,7 @@ QStringList nameLinesOfPod(const cluster::Picture& picture, diagram::PodSlot slo
 double marginOfFrame(const Item& item, const diagram::PodSlot& slot) {
     const Look look = item.units.lookOf(item.scene().look());
     double margin = 4;
-    for (const QString& line : nameLinesOfPod(item.scene().picture(), slot, look))
+    for (const QString& line : nameLinesOfPod(item.picture(), slot, look))
         margin = std::max(margin, std::min(slot.nameBox.w, textWidth(look, line, {.px = 12})) / 2 +
                                       4 - slot.radius);
     return margin;
@@ -128,7 +128,7 @@ void drawRingOfPod(Drawing& d, const Item& item, const diagram::PodSlot& slot,
 
 void drawNameOfPod(Drawing& d, const Item& item, const diagram::PodSlot& slot, Tone ink) {
     const bool isBelow = slot.name == diagram::PodName::Below;
-    const QStringList lines = nameLinesOfPod(item.scene().picture(), slot, d.look());
+    const QStringList lines = nameLinesOfPod(item.picture(), slot, d.look());
     const QRectF room = toQt(slot.nameBox);
     const double pitch = diagram::linePitch * d.look().px(12);
     const Words words{.px = 12,

@@ -11,8 +11,7 @@ namespace maqueta::views {
 
 QString CableTool::cableAt(QPoint at) const {
     const QString machine = machineOfCableAt(scene(), view().mapToScene(at));
-    const bool isUncovered =
-        view().partAt(at) == Part{.kind = Part::Kind::Machine, .machine = machine};
+    const bool isUncovered = view().partAt(at) == machinePart(machine);
     return isUncovered && scene().frame().switches ? machine : QString();
 }
 
@@ -27,7 +26,7 @@ bool CableTool::isInSocket() const {
     const diagram::Road* cable = cableOf(scene(), machine_);
     if (!cable || !plug_) return isPlugged(machine_);
 
-    const QRectF card = view().boxOf({.kind = Part::Kind::Machine, .machine = machine_});
+    const QRectF card = view().boxOf(machinePart(machine_));
     return QLineF(*plug_, toQt(cable->points.front())).length() * view().zoom() < reach ||
            (!isPlugged(machine_) &&
             (card.contains(*plug_) || toQt(scene().layout().highway).contains(*plug_)));
@@ -62,7 +61,7 @@ bool CableTool::move(const QMouseEvent& event) {
 }
 
 bool CableTool::release(const QMouseEvent&) {
-    const Part machine{.kind = Part::Kind::Machine, .machine = machine_};
+    const Part machine = machinePart(machine_);
     const std::optional<QPointF> at = plug_;
     const bool changes = isInSocket() != isPlugged(machine_);
     cancel();

@@ -37,7 +37,7 @@ CardMover::Cards CardMover::movable(const Part& part) const {
     if (!scene().layout().as<diagram::ControlPlaneLayout>())
         return cards; // they stand in their rows
     QVector<Part> parts = view().selection();
-    const Part own{.kind = Part::Kind::Machine, .machine = part.machine};
+    const Part own = machinePart(part.machine);
     if (!own.machine.isEmpty() && !parts.contains(own)) parts = {own};
     for (const Part& card : parts) {
         const QRectF box = view().boxOf(card);

@@ -45,7 +45,7 @@ void drawDeadlineOrVisitors(Drawing& d, const CanvasScene& scene, const QRectF& 
 
 void drawZoneHead(Drawing& d, const Item& item, std::size_t zone,
                   const diagram::FleetCount& count) {
-    const diagram::WorkloadsLayout& grid = *item.scene().layout().grid();
+    const diagram::WorkloadsLayout& grid = *item.layout().grid();
     const diagram::FleetZone& column = grid.zones.zones[zone];
 
     d.box(toQt(column.box), 9, d(count.dark() ? Tone::DarkMachine : Tone::Panel),
@@ -74,8 +74,8 @@ void drawZoneHead(Drawing& d, const Item& item, std::size_t zone,
 }
 
 void drawZoneColumns(Drawing& d, const Item& item, const diagram::FleetCensus& census) {
-    const diagram::WorkloadsLayout& grid = *item.scene().layout().grid();
-    const cluster::Picture& picture = item.scene().picture();
+    const diagram::WorkloadsLayout& grid = *item.layout().grid();
+    const cluster::Picture& picture = item.picture();
     const diagram::NodeResource resource = scarcerResourceOf(picture);
     const bool hasBars = grid.zones.pools.front().bars;
     for (std::size_t zone = 0; zone < grid.zones.zones.size(); ++zone) {
@@ -94,7 +94,7 @@ void drawZoneColumns(Drawing& d, const Item& item, const diagram::FleetCensus& c
 }
 
 void drawGridRemarks(Drawing& d, const Item& item) {
-    const diagram::WorkloadsLayout& grid = *item.scene().layout().grid();
+    const diagram::WorkloadsLayout& grid = *item.layout().grid();
     const double em = d.look().px(12);
     if (em <= grid.remark.h) drawDeadlineOrVisitors(d, item.scene(), toQt(grid.remark));
 
@@ -103,7 +103,7 @@ void drawGridRemarks(Drawing& d, const Item& item) {
 
     const Words words = softWords(d, Qt::AlignHCenter);
     const QPointF apart(0, 0.6 * em);
-    const QString says = namesOfResource(scarcerResourceOf(item.scene().picture())).first();
+    const QString says = namesOfResource(scarcerResourceOf(item.picture())).first();
     d.label(room.center() - apart, says.section(' ', 0, 0), words);
     d.label(room.center() + apart,
             d.firstThatFits({says.section(' ', 1)}, words, room.width() + 0.8 * em), words);
@@ -114,7 +114,7 @@ void drawHiddenNetwork(Drawing& d, const Item& item) {
     const DropVerdict drop = item.scene().verdictFor(item.part);
     const bool isWanted = (drop.accepted && !drop.ground) || item.isSelected() ||
                           item.scene().marks().focused == item.part ||
-                          item.scene().frame().focus.contains(item.part);
+                          item.frame().focus.contains(item.part);
     if (!isWanted) return;
 
     d.pill(item.box, d(Tone::Road), d(Tone::RoadLine));
@@ -126,8 +126,7 @@ void drawHiddenNetwork(Drawing& d, const Item& item) {
 void addZoneColumns(SceneItems& items, const diagram::WorkloadsLayout& grid) {
     items.addLayer("zone columns", level::ground,
                    [&grid, census = KeptCensus()](Drawing& d, const Item& item) mutable {
-                       drawZoneColumns(d, item,
-                                       census.of(item.scene().frame(), grid.zones, grid.tiles));
+                       drawZoneColumns(d, item, census.of(item.frame(), grid.zones, grid.tiles));
                    });
     for (const diagram::PodSlot& slot : grid.podsInZones) addPod(items, slot);
     if (grid.zones.pools.front().bars) return;
