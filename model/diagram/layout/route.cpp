@@ -61,7 +61,7 @@ const PodSlot* slotFor(const cluster::Picture& picture, const WorkerCard& card, 
 Road roadToPod(const WorkerCard& card, const PodSlot& slot) {
     constexpr double abovePod = 2, besidePod = 6;
     const double above = card.kubelet.empty() ? card.podArea.y - 1 : card.kubelet.centre().y;
-    const bool upperRow = std::none_of(card.pods.begin(), card.pods.end(), [&](const auto& other) {
+    const bool upperRow = std::ranges::none_of(card.pods, [&](const auto& other) {
         return other.at.y < slot.at.y - slot.radius && std::abs(other.at.x - slot.at.x) < 60;
     });
     if (upperRow && slot.name == PodName::Below)
@@ -73,9 +73,7 @@ Road roadToPod(const WorkerCard& card, const PodSlot& slot) {
 
 const ProcessPicture* Router::process(network::ProcessId id) const {
     // The picture has processes in the order of their ids.
-    const auto at =
-        std::lower_bound(picture_.processes.begin(), picture_.processes.end(), id,
-                         [](const ProcessPicture& p, network::ProcessId i) { return p.id < i; });
+    const auto at = std::ranges::lower_bound(picture_.processes, id, {}, &ProcessPicture::id);
     return at == picture_.processes.end() || at->id != id ? nullptr : &*at;
 }
 
@@ -95,28 +93,19 @@ Road Router::door(const ControlPlaneCard& card, const ProcessPicture& process) c
 
 Road Router::wayOut(const ProcessPicture& process) const {
     Road road;
-    if (const WorkerCard* card = layout_.worker(process.machine);
-        card && !layout_.controlPlane(process.machine)) {
+    if (const ControlPlaneCard* plane = layout_.controlPlane(process.machine)) {
+        road = door(*plane, process);
+        road.to(plane->ramp.points.front());
+    } else if (const WorkerCard* card = layout_.worker(process.machine)) {
         // A message begins just inside the edge, above all that is written there.
         const double inward = card->isTile()                ? 0
                               : card->entry.y > card->box.y ? -alongEdge
                                                             : alongEdge;
         road.to(card->entry + Point{0, inward});
         road.to(card->entry);
-    } else if (const ControlPlaneCard* plane = layout_.controlPlane(process.machine)) {
-        road = door(*plane, process);
-        road.to(plane->ramp.points.front());
     } else if (const Box pill = layout_.boxOf(process.machine); !pill.empty()) {
         road.to(pill.centre()); // It stands on the network.
     }
-    return road;
-}
-
-Road Router::inner(const ProcessPicture& from, const ProcessPicture& to) const {
-    const ControlPlaneCard* card = layout_.controlPlane(from.machine);
-    if (!card) return {};
-    Road road = door(*card, from);
-    road.to(door(*card, to).reversed());
     return road;
 }
 
@@ -126,7 +115,10 @@ Route Router::route(network::ProcessId fromId, network::ProcessId toId) const {
     const ProcessPicture* to = process(toId);
     if (!from || !to || !layout_.as<ControlPlaneLayout>()) return out;
     if (from->machine == to->machine) {
-        out.road = inner(*from, *to);
+        if (const ControlPlaneCard* card = layout_.controlPlane(from->machine)) {
+            out.road = door(*card, *from);
+            out.road.to(door(*card, *to).reversed());
+        }
         out.arrives = out.road.length();
         return out;
     }
@@ -157,18 +149,14 @@ Road Router::between(std::uint32_t from, std::uint32_t to) const {
     return whole.upTo(1 - last / length).reversed().upTo(1 - first / (length - last)).reversed();
 }
 
-double Router::reach(const Route& route, network::ProcessId fromId, network::ProcessId toId,
-                     network::Loss loss) const {
+double Router::reach(const Route& route, network::ProcessId from, network::Loss loss) const {
     const double length = route.road.length();
     if (loss == network::Loss::None || length <= 0) return 1;
     if (loss == network::Loss::CableOut) {
-        const ProcessPicture* from = process(fromId);
-        const bool sender = from && !picture_.machines[from->machine].plugged;
+        const bool sender = !picture_.machines[process(from)->machine].plugged;
         const double at =
             sender ? route.leaves * 0.7 : route.arrives + (length - route.arrives) * 0.2;
-        const ProcessPicture* to = process(toId);
-        if (sender || (to && route.arrives < length)) return std::clamp(at / length, 0.05, 0.95);
-        return 0.9;
+        return sender || route.arrives < length ? std::clamp(at / length, 0.05, 0.95) : 0.9;
     }
     // At the gap, when the way leads through one.
     const double middle = (route.leaves + route.arrives) / 2;
@@ -182,21 +170,6 @@ double Router::reach(const Route& route, network::ProcessId fromId, network::Pro
             return std::clamp((route.leaves + along) / length, 0.05, 0.95);
         }
     return std::clamp(middle / length, 0.05, 0.95);
-}
-
-Road Router::toSlot(Point from, std::uint32_t machine, Point slot) const {
-    Road road;
-    road.to(from);
-    const WorkerCard* card = layout_.worker(machine);
-    const Road rampRoad = card ? card->ramp : Road{};
-    if (!rampRoad.points.empty()) {
-        const double lane = layout_.highway.centre().y;
-        road.to({from.x, lane});
-        road.to({rampRoad.points.back().x, lane});
-        road.to(rampRoad.reversed());
-    }
-    road.to(slot);
-    return road;
 }
 
 } // namespace maqueta::diagram

@@ -6,16 +6,12 @@
 #include "diagram/layout/layout.h"
 #include "trace/trace.h"
 
-#include <optional>
-
 namespace maqueta::diagram {
 
 struct Route {
     Road road;
     double leaves = 0;  // the length at which it has left the sender's ramp
     double arrives = 0; // the length at which it takes the receiver's ramp
-
-    bool empty() const { return road.points.size() < 2; }
 };
 
 class Router {
@@ -28,21 +24,17 @@ public:
     // The way between two machines, from the edge of the one to the edge of the other; empty when
     // there is none in the picture.
     Road between(std::uint32_t from, std::uint32_t to) const;
-    // How far a message gets that is lost; 1 = it is not.
-    double reach(const Route& route, network::ProcessId from, network::ProcessId to,
-                 network::Loss loss) const;
-    // From the tray to a slot on that machine: down to the highway, along it, and in.
-    Road toSlot(Point from, std::uint32_t machine, Point slot) const;
+    // How far a message gets that is lost; 1 = it is not. `route` must begin at `from`.
+    double reach(const Route& route, network::ProcessId from, network::Loss loss) const;
     // Null when the process is not in the picture.
     const cluster::ProcessPicture* process(network::ProcessId id) const;
     // Where glyphs of a process are: the chip of a control-plane process; an empty box otherwise.
     Box chipOf(const cluster::ProcessPicture& process) const;
 
 private:
-    // From the process to the edge of its machine, towards the highway.
     Road door(const ControlPlaneCard& card, const cluster::ProcessPicture& process) const;
+    // From the process to the edge of its machine, towards the highway.
     Road wayOut(const cluster::ProcessPicture& process) const;
-    Road inner(const cluster::ProcessPicture& from, const cluster::ProcessPicture& to) const;
 
     const cluster::Picture& picture_;
     const Layout& layout_;

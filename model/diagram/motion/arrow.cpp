@@ -98,9 +98,8 @@ private:
             road.points.pop_back();
 
         const double y = card->kubelet.centre().y;
-        for (const Point point : {Point{road.points.back().x, edge}, Point{around.x, edge},
-                                  Point{around.x, y}, Point{card->kubelet.x, y}})
-            road.to(point);
+        road.to(Road{
+            {{road.points.back().x, edge}, {around.x, edge}, {around.x, y}, {card->kubelet.x, y}}});
         return road;
     }
 

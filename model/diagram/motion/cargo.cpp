@@ -1,10 +1,8 @@
 #include "diagram/motion/cargo.h"
 
 #include "base/strings.h"
-#include "diagram/layout/layout.h"
-#include "diagram/layout/route.h"
 #include "diagram/motion/pose.h"
-#include "story/story.h"
+#include "picture/quorum_picture.h"
 #include "story/workload_pods.h"
 
 #include <algorithm>
@@ -163,25 +161,20 @@ void addReplication(double part, const cluster::Picture& picture, const Layout& 
     constexpr double lostAt = 0.5, newestEntryAt = 0.75;
     if (picture.etcdLeader < 0 || part == 0) return;
 
-    const auto machineOf = [&](const cluster::ProcessPicture& member) -> const auto& {
-        return picture.machines[member.machine];
-    };
     const auto shapeOf = [&](const cluster::ProcessPicture& member) {
-        const api::ObjectId id{"etcd", {}, machineOf(member).spec.name};
+        const api::ObjectId id{"etcd", {}, picture.machines[member.machine].spec.name};
         return member.kind == cluster::ProcessKind::Etcd
                    ? base::findBy(layout.shapes.shapes, &DrawnShape::object, id)
                    : nullptr;
     };
-    const cluster::ProcessPicture& leader = picture.processes[std::size_t(picture.etcdLeader)];
-    const DrawnShape* from = shapeOf(leader);
+    const DrawnShape* from = shapeOf(picture.processes[std::size_t(picture.etcdLeader)]);
     const Box& body = layout.as<StoreLayout>()->body;
     const double x = body.x + newestEntryAt * body.w;
     for (const cluster::ProcessPicture& member : picture.processes) {
         const DrawnShape* to = shapeOf(member);
         if (!from || !to || to == from) continue;
 
-        const bool hears =
-            member.works() && picture.health.linked(machineOf(leader).id, machineOf(member).id);
+        const bool hears = member.works() && leaderReaches(picture, member);
         const double along = hopEasing(hears ? part : std::min(part, lostAt));
         out.cargo.push_back(
             {Cargo::Kind::Label,
@@ -248,9 +241,8 @@ LeadIn leadInAt(double part, const story::Step& step, const cluster::Picture& pi
                 const Layout& layout, Arrow& arrow) {
     const bool weighs = step.milestone == Milestone::Scheduled;
     const double travelled = partBetween(part, weighs ? weighing : captionFirst, 1);
-    LeadIn out{.cargo = {},
-               .ballot = {},
-               .weighed = weighs ? partBetween(part, captionFirst / 2, weighing) : 1};
+    LeadIn out;
+    if (weighs) out.weighed = partBetween(part, captionFirst / 2, weighing);
     arrow.drawn = partOfRoad(travelled, arrow.rests);
     arrow.confirmations.clear();
 

@@ -8,8 +8,6 @@
 
 namespace maqueta::diagram {
 
-struct Layout;
-
 // A member of etcd gives a request up after 5 s and two election timeouts.
 inline constexpr sim::Duration requestTimeout = sim::seconds(7);
 

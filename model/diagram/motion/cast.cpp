@@ -54,10 +54,6 @@ int Cast::places() const {
     return count;
 }
 
-bool Cast::reachesBeyond(cluster::RecordSeq last) const {
-    return newest_ > last;
-}
-
 // Places are given in the order of the records: what stays keeps its own.
 void Cast::forgetBeyond(cluster::RecordSeq last) {
     std::erase_if(entries_, [last](const auto& entry) { return entry.second.since > last; });

@@ -25,7 +25,7 @@ public:
     bool brings(const cluster::Beat& beat) const;
     void see(const cluster::Beat& beat);
     // Whether one came after that record; and without all that did.
-    bool reachesBeyond(cluster::RecordSeq last) const;
+    bool reachesBeyond(cluster::RecordSeq last) const { return newest_ > last; }
     void forgetBeyond(cluster::RecordSeq last);
     // From 0; nothing when it never had a pod.
     std::optional<int> placeOf(std::string_view ns, std::string_view workload) const;

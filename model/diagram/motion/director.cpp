@@ -32,9 +32,7 @@ void Director::setScript(std::vector<Cue> cues) {
 
 const Director::Cue* Director::cueAt(cluster::RecordSeq seq) const {
     if (seq >= scriptEnd_) return nullptr;
-    const auto at =
-        std::lower_bound(script_.begin(), script_.end(), seq,
-                         [](const Cue& cue, cluster::RecordSeq s) { return cue.seq < s; });
+    const auto at = std::ranges::lower_bound(script_, seq, {}, &Cue::seq);
     return at != script_.end() && at->seq == seq ? &*at : nullptr;
 }
 
@@ -51,8 +49,8 @@ void Director::watch(const cluster::Transit& transit, double shown) {
         FilmBeat film{.seq = transit.seq,
                       .at = notBeforeFilm(film_, transit.sent),
                       .captionCharacters = cue->characters,
-                      .holds = true};
-        film.wait = waitAt(shown);
+                      .holds = true,
+                      .wait = waitAt(shown)};
         const double appears = film_.add(film, shown);
         cluster::Beat beat;
         beat.seq = transit.seq;
@@ -69,14 +67,12 @@ std::vector<Hop> Director::hopsTo(const cluster::Beat& beat) const {
     const sim::Time from = film_.simulatedAt(film_.fixedEnd());
     cluster::RecordSeq cause = beat.cause;
     while (cause != 0 && hops.size() < mostHops) {
-        const auto at = std::lower_bound(
-            transits_.begin(), transits_.end(), cause,
-            [](const cluster::Transit& t, cluster::RecordSeq seq) { return t.seq < seq; });
+        const auto at = std::ranges::lower_bound(transits_, cause, {}, &cluster::Transit::seq);
         if (at == transits_.end() || at->seq != cause || at->sent < from) break;
         if (!at->routine) hops.push_back({at->sent, at->arrives});
         cause = at->cause;
     }
-    std::reverse(hops.begin(), hops.end());
+    std::ranges::reverse(hops);
     return hops;
 }
 
@@ -133,7 +129,7 @@ void Director::watch(const cluster::Beat& beat, double shown) {
         news == story::Teller::News::Step ? teller_.story()->steps.back() : nullptr;
     if (cue && told_.back().beat.seq == beat.seq)
         told_.back().step = ofStory;
-    else if (std::ranges::find(script_, beat.seq, &Cue::event) != script_.end())
+    else if (base::findBy(script_, &Cue::event, beat.seq))
         event_ = {.beat = beat, .step = ofStory};
 }
 

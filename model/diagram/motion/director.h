@@ -18,8 +18,7 @@ namespace maqueta::diagram {
 
 class Director {
 public:
-    explicit Director(const cluster::Timeouts& timeouts, sim::Time begin = {})
-        : film_(begin), waits_(timeouts) {}
+    explicit Director(const cluster::Timeouts& timeouts) : waits_(timeouts) {}
 
     // For a run that begins at a save point. Call it before the first record.
     void setPast(story::Past past) { teller_ = firstTeller_ = story::Teller(std::move(past)); }

@@ -274,10 +274,6 @@ std::size_t MovieMap::knotAfter(double movie) const {
                                    [&](std::size_t i) { return knots_[i].movie <= movie; });
 }
 
-std::size_t MovieMap::knotAt(sim::Time at) const {
-    return cluster::partitionPoint(knots_.size(), [&](std::size_t i) { return knots_[i].at < at; });
-}
-
 sim::Time MovieMap::simulatedAt(double movie) const {
     const std::size_t next = knotAfter(movie);
     if (next == 0) return begin();
@@ -290,7 +286,8 @@ sim::Time MovieMap::simulatedAt(double movie) const {
 }
 
 double MovieMap::movieAt(sim::Time at) const {
-    const std::size_t next = knotAt(at);
+    const std::size_t next =
+        cluster::partitionPoint(knots_.size(), [&](std::size_t i) { return knots_[i].at < at; });
     if (next == knots_.size()) return end();
     const Knot& after = knots_[next];
     if (next == 0 || after.at == at) return after.movie;

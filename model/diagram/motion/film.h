@@ -148,7 +148,6 @@ private:
     double storyGap(const FilmBeat& beat, double waiting) const;
     void bend(const std::vector<Leg>& legs, double gap);
     std::size_t knotAfter(double movie) const;
-    std::size_t knotAt(sim::Time at) const; // the first that is not earlier
 
     Knots knots_;
     std::size_t fixed_ = 1; // knots that are not provisional

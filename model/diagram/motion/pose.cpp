@@ -1,9 +1,8 @@
 #include "diagram/motion/pose.h"
 
 #include "base/strings.h"
-#include "diagram/motion/tokens.h"
-#include "diagram/visits/visit_rates.h"
 #include "picture/machine_state.h"
+#include "picture/quorum_picture.h"
 #include "story/workload_pods.h"
 
 #include <algorithm>
@@ -33,13 +32,6 @@ double hopEasing(double t) {
     return v * (t - eased / 2);
 }
 
-Flight flightOf(const MovieMap& film, const cluster::Transit& transit) {
-    const double begin = film.movieAt(transit.sent);
-    if (transit.loss != network::Loss::None) return {begin, begin + 2 * shortestHopMs};
-    const double end = film.movieAt(transit.arrives);
-    return {std::max(begin, end - longestHopMs), std::max(end, begin + shortestHopMs)};
-}
-
 namespace {
 
 // Reads the beats up to the moment and poses one thing after another.
@@ -47,14 +39,11 @@ class Poser {
 public:
     explicit Poser(const PoseInput& m) : m_(m), router_(m.picture, m.layout) {
         const cluster::RecordSeq last = m_.film.beatAt(m_.movie);
-        const auto end =
-            std::upper_bound(m_.beats.begin(), m_.beats.end(), last,
-                             [](cluster::RecordSeq seq, const Beat& b) { return seq < b.seq; });
-        past_ = m_.beats.first(static_cast<std::size_t>(end - m_.beats.begin()));
+        past_ = {m_.beats.begin(), std::ranges::upper_bound(m_.beats, last, {}, &Beat::seq)};
     }
 
     Pose pose() {
-        poseTokens(m_, router_, out_.tokens);
+        out_.tokens = tokensAt(m_);
         flashes();
         arrow();
         pulses();
@@ -77,15 +66,14 @@ private:
         return movie ? m_.movie - *movie : 1e12;
     }
 
-    std::int32_t machineIndex(std::string_view name) const { return m_.picture.machineIndex(name); }
-
     void flashes() {
         if (m_.stillLife || m_.settled) return;
 
         for (auto b = past_.rbegin(); b != past_.rend() && age(*b) < flashMs; ++b) {
             const bool fails =
                 b->kind == BeatKind::PowerLost || b->kind == BeatKind::ProcessCrashed;
-            const std::int32_t machine = fails ? machineIndex(b->get(field::machine)) : -1;
+            const std::int32_t machine =
+                fails ? m_.picture.machineIndex(b->get(field::machine)) : -1;
             const double s = std::sin(age(*b) / flashMs * 2 * std::numbers::pi);
             if (machine >= 0) out_.machines.push_back({static_cast<std::uint32_t>(machine), s * s});
         }
@@ -123,10 +111,8 @@ private:
                 &member == leader || !member.running)
                 continue;
 
-            const bool isLinked = now.health.linked(now.machines[leader->machine].id,
-                                                    now.machines[member.machine].id);
             send(roadBetween(*leader, member, now, m_.layout), std::fmod(m_.movie, periodMs),
-                 isLinked ? 1 : 0.3);
+                 leaderReaches(now, member) ? 1 : 0.3);
         }
 
         if (m_.layout.fleet || !m_.layout.as<ControlPlaneLayout>()) return;
@@ -180,21 +166,19 @@ private:
     // Timers that race while no leader is heard of, requests that wait for one, and clients that
     // wait before they ask again.
     void members() {
-
         constexpr sim::Duration noticed = sim::milliseconds(200);
         constexpr int share = 4; // of the timeout: heartbeats come far more often than that
         const auto& processes = m_.picture.processes;
         for (std::uint32_t i = 0; i < processes.size(); ++i) {
             const ProcessPicture& p = processes[i];
-            if (!p.running || p.paused) continue;
-            if (router_.chipOf(p).empty()) continue;
+            const Box chip = router_.chipOf(p);
+            if (!p.works() || chip.empty()) continue;
             if (p.repeats > 0 && !m_.step)
                 out_.hourglasses.push_back(
                     {i, footOf(p), leftOf(p.repeatWait - p.repeatLeft, p.repeatWait)});
             if (p.kind != ProcessKind::Etcd) continue;
             if (p.electionTimeout.ns > 0 && p.leaderSilence.ns * share >= p.electionTimeout.ns)
-                out_.timers.push_back(
-                    {i, router_.chipOf(p), leftOf(p.leaderSilence, p.electionTimeout)});
+                out_.timers.push_back({i, chip, leftOf(p.leaderSilence, p.electionTimeout)});
             if (p.oldestRequest >= noticed && (!m_.step || m_.picture.etcdLeader < 0))
                 out_.hourglasses.push_back({i, footOf(p), leftOf(p.oldestRequest, requestTimeout)});
         }
@@ -214,23 +198,21 @@ private:
             if (!w.runs(now) || w.until() <= now) continue;
             if (!ends.contains(w.kind)) ends[w.kind] = canEnd(w.kind, m_.picture);
             if (!ends[w.kind]) continue;
-            std::int32_t machine = machineIndex(w.subject);
+            std::int32_t machine = m_.picture.machineIndex(w.subject);
             if (w.kind == Wait::Kind::LeaderLease)
-                machine = machineIndex(w.subject == "kube-scheduler"
-                                           ? m_.picture.schedulerHolder
-                                           : m_.picture.controllerManagerHolder);
+                machine = m_.picture.machineIndex(w.subject == "kube-scheduler"
+                                                      ? m_.picture.schedulerHolder
+                                                      : m_.picture.controllerManagerHolder);
             const sim::Duration remaining = w.until() - now;
+            const double left = remaining.seconds() / w.length.seconds();
             if (w.kind == Wait::Kind::Progress && !out_.progress)
-                out_.progress = Ring{.kind = w.kind,
-                                     .left = remaining.seconds() / w.length.seconds(),
-                                     .remaining = remaining};
+                out_.progress = Ring{.kind = w.kind, .left = left, .remaining = remaining};
             if (machine < 0 || w.kind == Wait::Kind::Progress) continue;
             // A new Controller Manager plans again for pods that are evicted already.
             if (w.kind == Wait::Kind::Toleration &&
                 story::podsOn(m_.picture, *m_.picture.machineAt(machine)) == 0)
                 continue;
-            out_.rings.push_back({static_cast<std::uint32_t>(machine), w.kind,
-                                  remaining.seconds() / w.length.seconds(), remaining});
+            out_.rings.push_back({static_cast<std::uint32_t>(machine), w.kind, left, remaining});
         }
     }
 
@@ -261,7 +243,7 @@ private:
 } // namespace
 
 bool mayBeMissed(const cluster::Picture& picture, const cluster::ProcessPicture& process) {
-    if (process.kind != ProcessKind::Kubelet || (process.running && !process.paused)) return false;
+    if (process.kind != ProcessKind::Kubelet || process.works()) return false;
     const cluster::MachinePicture& machine = picture.machines[process.machine];
     return machine.ready && machine.lastRenewal != sim::Time{} && !picture.restoring;
 }

@@ -46,7 +46,6 @@ struct PoseInput {
 };
 
 struct Token {
-    cluster::RecordSeq seq = 0;
     cluster::TransitKind kind = cluster::TransitKind::Request;
     Point at = {};
     double opacity = 1;
@@ -124,14 +123,8 @@ struct Pose {
 };
 
 Pose poseAt(const PoseInput& moment);
-
-// A message's time on screen: from its sending to its arrival on the movie map, but at least
-// shortestHopMs and at most longestHopMs.
-struct Flight {
-    double begin = 0;
-    double end = 0;
-};
-Flight flightOf(const MovieMap& film, const cluster::Transit& transit);
+// Which messages are seen at a moment, and where: quiet flows, bundles, then what moves on its own.
+std::vector<Token> tokensAt(const PoseInput& moment); // tokens.cpp
 
 // Easing curves, 0 to 1.
 double inOutCubic(double t);

@@ -1,4 +1,4 @@
-#include "diagram/motion/tokens.h"
+#include "diagram/motion/pose.h"
 
 #include <algorithm>
 #include <map>
@@ -29,10 +29,27 @@ int rank(const Transit& t) {
     return 8;
 }
 
+// A message's time on screen: from its sending to its arrival on the movie map, but at least
+// shortestHopMs and at most longestHopMs.
+struct Flight {
+    double begin = 0;
+    double end = 0;
+};
+
+Flight flightOf(const MovieMap& film, const cluster::Transit& transit) {
+    const double begin = film.movieAt(transit.sent);
+    if (transit.loss != network::Loss::None) return {begin, begin + 2 * shortestHopMs};
+    const double end = film.movieAt(transit.arrives);
+    return {std::max(begin, end - longestHopMs), std::max(end, begin + shortestHopMs)};
+}
+
+// Machines at a message's two ends, in either order.
+using Pair = std::pair<std::uint32_t, std::uint32_t>;
+
 struct InFlight {
     const Transit* transit = nullptr;
     Flight flight;
-    std::pair<std::uint32_t, std::uint32_t> ends;
+    Pair ends;
 };
 
 // A message's road, as far as it gets.
@@ -40,7 +57,7 @@ Road roadOf(const PoseInput& m, const Router& router, const Transit& t) {
     const Route route = router.route(t.from.process(), t.to.process());
     const double length = route.road.length();
     if (length <= 0) return route.road;
-    const double reach = router.reach(route, t.from.process(), t.to.process(), t.loss);
+    const double reach = router.reach(route, t.from.process(), t.loss);
     if (m.fades) { // where it leaves its machine, and where it reaches the other
         const double arrives = std::min(route.arrives / length, reach);
         return {{route.road.at(std::min(route.leaves / length, arrives)), route.road.at(arrives)}};
@@ -50,7 +67,7 @@ Road roadOf(const PoseInput& m, const Router& router, const Transit& t) {
 }
 
 Token tokenOf(const PoseInput& m, const Router& router, const InFlight& s) {
-    Token token{.seq = s.transit->seq, .kind = s.transit->kind, .dashed = s.transit->preVote};
+    Token token{.kind = s.transit->kind, .dashed = s.transit->preVote};
     const double length = s.flight.end - s.flight.begin;
     const double t = std::clamp((m.movie - s.flight.begin) / length, 0.0, 1.0);
     const Road road = roadOf(m, router, *s.transit);
@@ -65,8 +82,6 @@ Token tokenOf(const PoseInput& m, const Router& router, const InFlight& s) {
     return token;
 }
 
-// Machines at a message's two ends, in either order.
-using Pair = std::pair<std::uint32_t, std::uint32_t>;
 Pair ends(const Layout& layout, const Router& router, const Transit& t) {
     const auto* from = router.process(t.from.process());
     const auto* to = router.process(t.to.process());
@@ -95,13 +110,12 @@ double phase(const PoseInput& m, Pair pair, TransitKind kind) {
 
 class Crowd {
 public:
-    Crowd(const PoseInput& m, const Router& router) : m_(m), router_(router) {}
+    explicit Crowd(const PoseInput& m) : m_(m), router_(m.picture, m.layout) {}
 
     void gather() {
         // What was sent long before cannot be on its way.
         const sim::Time since = m_.film.simulatedAt(m_.movie - longestHopMs - burstMs);
-        auto t = std::lower_bound(m_.transits.begin(), m_.transits.end(), since - longestOnItsWay,
-                                  [](const Transit& x, sim::Time at) { return x.sent < at; });
+        auto t = std::ranges::lower_bound(m_.transits, since - longestOnItsWay, {}, &Transit::sent);
         for (; t != m_.transits.end(); ++t) {
             if (!isDrawn(*t)) continue;
 
@@ -137,7 +151,7 @@ public:
                 continue;
             }
             const Transit& t = *seen.front()->transit;
-            Token flow{.seq = t.seq, .kind = t.kind, .opacity = 0.8, .quiet = true};
+            Token flow{.kind = t.kind, .opacity = 0.8, .quiet = true};
             flow.count = static_cast<int>(seen.size());
             const double p = m_.fades ? 0.5 : phase(m_, std::get<Pair>(key), t.kind);
             flow.at = roadOf(m_, router_, t).at(p);
@@ -148,9 +162,7 @@ public:
     }
 
     void movers(std::vector<Token>& out) {
-        std::stable_sort(own_.begin(), own_.end(), [](const InFlight& a, const InFlight& b) {
-            return rank(*a.transit) < rank(*b.transit);
-        });
+        std::ranges::stable_sort(own_, {}, [](const InFlight& s) { return rank(*s.transit); });
         const std::size_t alone = std::min(own_.size(), mostMovers);
         std::map<std::tuple<Pair, TransitKind>, std::vector<const InFlight*>> bundles;
         for (std::size_t i = alone; i < own_.size(); ++i)
@@ -180,7 +192,7 @@ private:
     }
 
     const PoseInput& m_;
-    const Router& router_;
+    Router router_;
     std::map<Pair, bool> hasRoad_;
     std::vector<InFlight> routine_;
     std::vector<InFlight> own_;
@@ -188,13 +200,15 @@ private:
 
 } // namespace
 
-void poseTokens(const PoseInput& moment, const Router& router, std::vector<Token>& out) {
+std::vector<Token> tokensAt(const PoseInput& moment) {
     // Where the control plane is not drawn its messages have no road.
-    if (!moment.layout.as<ControlPlaneLayout>()) return;
-    Crowd crowd(moment, router);
+    if (!moment.layout.as<ControlPlaneLayout>()) return {};
+    Crowd crowd(moment);
     crowd.gather();
-    crowd.flows(out);
-    crowd.movers(out);
+    std::vector<Token> tokens;
+    crowd.flows(tokens);
+    crowd.movers(tokens);
+    return tokens;
 }
 
 } // namespace maqueta::diagram

@@ -10,9 +10,9 @@ namespace {
 
 // Whether a taint ends pods that do not tolerate it.
 bool endsPods(const cluster::Beat& beat) {
-    const auto taints = beat.get(cluster::field::taints);
-    return std::any_of(taints.begin(), taints.end(),
-                       [](std::string_view taint) { return base::contains(taint, ":NoExecute"); });
+    return std::ranges::any_of(beat.get(cluster::field::taints), [](std::string_view taint) {
+        return base::contains(taint, ":NoExecute");
+    });
 }
 
 } // namespace
@@ -25,15 +25,13 @@ bool canEnd(Wait::Kind kind, const cluster::Picture& picture) {
 
 void Waits::open(Wait::Kind kind, std::string_view subject, sim::Time from, sim::Duration length) {
     for (const Wait& w : all_)
-        if (w.kind == kind && w.subject == subject && w.ended == sim::Time::never()) return;
+        if (w.kind == kind && w.subject == subject && w.isOpen()) return;
     all_.push_back({.kind = kind, .subject = std::string(subject), .from = from, .length = length});
 }
 
 void Waits::close(Wait::Kind kind, std::string_view subject, sim::Time at) {
     for (Wait& w : all_)
-        if (w.kind == kind && (subject.empty() || w.subject == subject) &&
-            w.ended == sim::Time::never())
-            w.ended = at;
+        if (w.kind == kind && (subject.empty() || w.subject == subject) && w.isOpen()) w.ended = at;
 }
 
 // The grace period runs from the node's last heartbeat, not from the failure.
@@ -54,8 +52,7 @@ void Waits::beginGraceAnew(sim::Time at) {
     firstLook_ = at;
     std::vector<std::string> silent;
     for (const Wait& w : all_)
-        if (w.kind == Wait::Kind::NodeGrace && w.ended == sim::Time::never())
-            silent.push_back(w.subject);
+        if (w.kind == Wait::Kind::NodeGrace && w.isOpen()) silent.push_back(w.subject);
     close(Wait::Kind::NodeGrace, {}, at);
     for (const std::string& machine : silent)
         open(Wait::Kind::NodeGrace, machine, at, timeouts_.nodeGrace);
@@ -94,7 +91,7 @@ void Waits::see(const cluster::Beat& beat) {
         break;
     case BeatKind::NetworkHealed:
         for (Wait& w : all_)
-            if (w.kind == Kind::NodeGrace && w.ended == sim::Time::never() &&
+            if (w.kind == Kind::NodeGrace && w.isOpen() &&
                 !base::isAmong(w.subject, beat.get(field::silent)))
                 w.ended = beat.at;
         break;

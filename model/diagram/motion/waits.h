@@ -24,6 +24,7 @@ struct Wait {
     sim::Time ended = sim::Time::never(); // when something ended it
 
     sim::Time until() const { return from + length; }
+    bool isOpen() const { return ended == sim::Time::never(); }
     bool runs(sim::Time at) const { return at >= from && at < ended; }
 };
 

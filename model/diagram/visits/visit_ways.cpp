@@ -1,5 +1,6 @@
 #include "diagram/visits/visit_ways.h"
 
+#include "base/strings.h"
 #include "diagram/application/board.h"
 #include "diagram/layout/route.h"
 
@@ -17,14 +18,8 @@ PodPlace placeOfPod(const cluster::Picture& picture, const Layout& layout, std::
     const std::int32_t index = podCalled(picture, name);
     if (index < 0) return {};
     const WorkerCard* card = layout.workerOrNone(picture.podAt(index)->machine);
-    if (!card) return {};
-    if (card->isTile()) return {card};
+    if (!card || card->isTile()) return {card};
     return {card, slotFor(picture, *card, static_cast<std::uint32_t>(index))};
-}
-
-bool isCalled(std::string_view whole, const std::string& ns, const std::string& name) {
-    return whole.size() == ns.size() + 1 + name.size() && whole.starts_with(ns + '/') &&
-           whole.ends_with(name);
 }
 
 Point shoulderOf(Point at, double radius) {
@@ -48,7 +43,6 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
     constexpr double keepRight = 4;  // Two directions keep apart.
     constexpr double intoRoad = 110; // A visitor that nobody takes gets this far.
     const PodPlace from = placeOfPod(picture, layout, step.from);
-    Road last; // From the network to the destination.
     PodPlace to;
     if (step.end == FlowEnd::NodeLost) {
         to.card = layout.workerOrNone(picture.machineIndex(step.to));
@@ -56,7 +50,7 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
         to = placeOfPod(picture, layout, step.to);
         if (!to.card && step.end == FlowEnd::Served) return {};
     }
-    if (to.card) last = fromHighway(to);
+    const Road last = to.card ? fromHighway(to) : Road(); // From the network to the destination.
 
     Road road;
     if (from.card) {
@@ -87,7 +81,8 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
 }
 
 bool standsForService(const Element& element, std::string_view service) {
-    return element.id.kind == "Service" && isCalled(service, element.id.ns, element.id.name);
+    const auto [ns, name] = base::cut(service, '/');
+    return element.id.kind == "Service" && element.id.ns == ns && element.id.name == name;
 }
 
 // Follows the arrows from that object to the Service. Visitors may pass two routers first.
