@@ -7,6 +7,7 @@
 #include "diagram/figure/application_figure.h"
 #include "diagram/figure/line_words.h"
 #include "diagram/figure/live_figure.h"
+#include "diagram/notes/placed_note.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -86,28 +87,26 @@ private:
             for (std::size_t i = 1; i < head.elements.size(); ++i)
                 head.elements[i].box.x += frame.titleX;
             // An empty frame is moved as a unit is.
-            std::optional<std::size_t> index;
-            if (board_.places.contains(frame.group)) {
-                index = board_.units.size();
-                board_.units.push_back({frame.group, frame.group, frame.box});
-            }
-            put(head, frame.box.corner(), index);
+            put(head, {frame.group, frame.group, frame.box}, board_.places.contains(frame.group));
         }
     }
 
     void unit(std::size_t i) {
         const layered::Block& block = shown_.input.blocks[i];
-        const Box& box = shown_.placement.boxes[i];
-        std::optional<std::size_t> index;
-        if (!arranged_.overview || board_.onPaper) {
-            index = board_.units.size();
-            board_.units.push_back({block.key, block.group, box});
-        }
-        firstOf_.push_back(put(arranged_.pieces[i], box.corner(), index));
+        firstOf_.push_back(put(arranged_.pieces[i],
+                               {block.key, block.group, shown_.placement.boxes[i]},
+                               !arranged_.overview || board_.onPaper));
     }
 
     // Returns the index that the first element of the piece has on the board.
-    std::size_t put(Piece& piece, Point corner, std::optional<std::size_t> unitIndex) {
+    std::size_t put(Piece& piece, const Unit& place, bool isUnit) {
+        const Point corner = place.box.corner();
+        std::optional<std::size_t> unitIndex;
+        if (isUnit) {
+            unitIndex = board_.units.size();
+            board_.units.push_back(place);
+        }
+
         for (const auto& [id, host] : piece.folded)
             board_.elements.push_back({.form = Element::Form::Line,
                                        .id = id,
@@ -182,16 +181,15 @@ private:
     void enlarge() {
         const LayoutOptions& options = survey_.options();
         double k = arranged_.arrangement->larger;
+        Point shift;
         // The cards of groups stand in the middle of the room that the whole board takes.
-        if (arranged_.overview && !board_.onPaper)
+        if (arranged_.overview && !board_.onPaper) {
             k = std::min({options.larger, board_.whole.w * options.wider / board_.bounds.w,
                           board_.whole.h / board_.bounds.h});
+            shift = Point{board_.whole.centre().x * options.wider, board_.whole.centre().y} -
+                    board_.bounds.centre() * k;
+        }
         board_.larger = k;
-        const Point shift =
-            arranged_.overview && !board_.onPaper
-                ? Point{board_.whole.centre().x * options.wider, board_.whole.centre().y} -
-                      board_.bounds.centre() * k
-                : Point();
         const auto grow = [&](Box& box) {
             box = {box.x * k + shift.x, box.y * k + shift.y, box.w * k, box.h * k};
         };
@@ -216,8 +214,8 @@ private:
 Board waitingBoard(const LayoutOptions& options) {
     Board board;
     board.graph = std::make_shared<const application::Graph>();
-    const Survey survey(*board.graph, nullptr, options);
-    addRemark(board, {}, 18, survey.say({MAQUETA_TEXT("Board", "Arranging the diagram…")}));
+    addRemark(board, {}, 18,
+              localText({MAQUETA_TEXT("Board", "Arranging the diagram…")}, options.local));
     board.whole = board.bounds;
     return board;
 }
@@ -237,6 +235,14 @@ Board boardOf(const cluster::Picture* picture, const LayoutOptions& options,
         BoardFiller(survey, arrange(survey, before ? before->arrangement.get() : nullptr), board)
             .run();
     return board;
+}
+
+Layout layoutAround(Board board, const cluster::Picture& picture, const LayoutOptions& options) {
+    Layout layout;
+    layout.bounds = board.bounds;
+    layout.subject = ApplicationLayout{std::make_shared<const Board>(std::move(board))};
+    makeRoomForNotes(picture, options, layout);
+    return layout;
 }
 
 } // namespace maqueta::diagram

@@ -315,7 +315,12 @@ void Composer::otherKind() {
     }
     Point cursor;
     namesAsLines(body, cursor, named);
-    endCard(body);
+
+    const Point tail{at(body).box.right(), at(body).box.centre().y};
+    namedCalls(body);
+    y_ = at(body).box.bottom();
+    addExits(body, tail);
+    problems(body, y_);
 }
 
 void Composer::list() {
@@ -327,14 +332,6 @@ void Composer::list() {
     Point cursor;
     namesAsLines(body, cursor, named);
     y_ = at(body).box.bottom();
-}
-
-void Composer::endCard(std::size_t body) {
-    const Point tail{at(body).box.right(), at(body).box.centre().y};
-    namedCalls(body);
-    y_ = at(body).box.bottom();
-    addExits(body, tail);
-    problems(body, y_);
 }
 
 // The bar shows the resource that is closest to its limit.
@@ -382,7 +379,6 @@ Piece Composer::frame(const GroupPlan& group) {
                   m_.soft);
     if (!group.quotas.empty()) y_ -= 6;
     for (const Node* limit : group.quotas) quota(*limit, 13);
-    piece_.width = width_;
     piece_.height = group.quotas.empty() ? y_ : y_ + 8;
     return std::move(piece_);
 }
@@ -417,7 +413,6 @@ Piece Composer::overview(const GroupPlan& group) {
                                           MAQUETA_TEXT("Board", "{n} problems")),
                             m_.strong);
 
-    piece_.width = width_;
     piece_.height = at(body).box.h = 30 + words.grown();
     addEntry(plan_.key, body, 30);
     return std::move(piece_);

@@ -53,18 +53,13 @@ bool Composer::fitHeadline(std::size_t body, const CardLines& lines, const std::
            fitLabel(body, {{0, baseline}, text, m_.plain, align}, yields);
 }
 
-// Whether a problem that is drawn outside the card already explains why its pods do not run.
-bool Composer::showsCauseOutside() const {
-    const auto stopsPods = [&](std::size_t index) { return graph_.problems[index].stopsPods(); };
-    return std::ranges::any_of(plan_.problems, stopsPods) ||
-           std::ranges::any_of(plan_.apart, stopsPods);
-}
-
 void Composer::trouble(std::size_t body, const CardLines& lines) {
     const cluster::Trouble* wrong = survey_.troubleOf(plan_.main->id);
-    const auto stopsPods = [&](std::size_t hint) { return graph_.problems[hint].stopsPods(); };
+    const auto stopsPods = [&](std::size_t index) { return graph_.problems[index].stopsPods(); };
     if (!wrong || std::ranges::any_of(plan_.hints, stopsPods)) return;
-    if (paper_ && showsCauseOutside()) return;
+    const bool showsCauseOutside = std::ranges::any_of(plan_.problems, stopsPods) ||
+                                   std::ranges::any_of(plan_.apart, stopsPods);
+    if (paper_ && showsCauseOutside) return;
 
     Element& host = at(body);
     host.broken = cluster::isFailure(*wrong);
@@ -72,7 +67,7 @@ void Composer::trouble(std::size_t body, const CardLines& lines) {
     if (host.broken) host.detail += (host.detail.empty() ? "" : " · ") + headline;
 
     const bool isMinor = !host.broken && headline != wrong->word;
-    if ((isMinor && paper_) || showsCauseOutside()) return;
+    if ((isMinor && paper_) || showsCauseOutside) return;
     if (writeKeepingPods(body, lines, headline, wrong->plain) || isMinor) return;
     if (writeInPlaceOfPods(body, lines, headline) || writeBesideCount(body, lines, headline))
         return;

@@ -125,6 +125,14 @@ std::size_t Composer::addUseBox(const Use& use, const Box& box, const std::strin
     return made;
 }
 
+// The box has the name and the size, and is as wide as they need.
+std::size_t Composer::addWholeUseBox(const Use& use, Point corner) {
+    const std::string text = useText(use);
+    const double wide =
+        labelWidth(text, {13, 500}) + (use.kind == claimKind ? claimBoxMargins : tagMargins);
+    return addUseBox(use, {corner.x, corner.y, std::min(wide, width_ - corner.x), 0}, text);
+}
+
 // Returns the y below the volume. Its place is kept while the claim has none.
 double Composer::volume(const Node* node, std::size_t claim, const Box& box) {
     constexpr double drum = 26;
@@ -191,9 +199,14 @@ bool Composer::addUsesInRow(std::size_t above, std::vector<Use> all) {
     double x = 0;
     for (const Use& use : all) {
         const std::size_t made = addUseBox(use, {x, top + m_.arrow, widthOf(use), 0}, textOf(use));
-        connectUse(use, above, made, top);
-        y_ = std::max(y_, at(made).box.bottom());
-        x = at(made).box.right() + betweenTags;
+        const Box box = at(made).box;
+        const double stem = use.kind == claimKind ? box.centre().x : box.x + 24;
+        Connector& arrow = connectUse(use, above, made, {{stem, top}, {stem, box.y}});
+        if (!isFolded(UnitFold::ArrowWords) && !arrow.says.empty())
+            arrow.label = Label{{10, 16}, arrow.says, m_.soft};
+
+        y_ = std::max(y_, box.bottom());
+        x = box.right() + betweenTags;
         if (volumes && use.kind == claimKind)
             addVolumeBelow(use, made);
         else
@@ -202,17 +215,12 @@ bool Composer::addUsesInRow(std::size_t above, std::vector<Use> all) {
     return true;
 }
 
-// Draws a vertical arrow from the y `top` of the element `from` to the box of what it uses.
-void Composer::connectUse(const Use& use, std::size_t from, std::size_t to, double top) {
-    const bool isClaim = use.kind == claimKind;
-    const Box box = at(to).box;
-    const double x = isClaim ? box.centre().x : box.x + 24;
-
-    Connector& arrow = connect(from, to, {{x, top}, {x, box.y}});
+Connector& Composer::connectUse(const Use& use, std::size_t from, std::size_t to,
+                                std::vector<Point> points) {
+    Connector& arrow = connect(from, to, std::move(points));
     arrow.edge = use.edge;
-    if (use.edge && !isClaim) arrow.says = say(wordOn(graph_.edges[*use.edge].origin));
-    if (!isFolded(UnitFold::ArrowWords) && !arrow.says.empty())
-        arrow.label = Label{{10, 16}, arrow.says, m_.soft};
+    if (use.edge && use.kind != claimKind) arrow.says = say(wordOn(graph_.edges[*use.edge].origin));
+    return arrow;
 }
 
 void Composer::addVolumeBelow(const Use& use, std::size_t element) {
@@ -234,17 +242,10 @@ void Composer::addUsesAndProblems(std::size_t above) {
     });
     if (!all.empty() && !(stemless && addUsesInRow(above, all)))
         for (const Use& use : all) {
-            const std::string text = useText(use);
-            const double wide = labelWidth(text, {13, 500}) +
-                                (use.kind == claimKind ? claimBoxMargins : tagMargins);
-            const std::size_t made = addUseBox(
-                use, {indent, y_ + betweenTags, std::min(wide, width_ - indent), 0}, text);
+            const std::size_t made = addWholeUseBox(use, {indent, y_ + betweenTags});
             const Box box = at(made).box;
-            Connector& arrow = connect(
-                above, made, {{stem, top}, {stem, box.centre().y}, {indent, box.centre().y}});
-            arrow.edge = use.edge;
-            if (use.edge && use.kind != claimKind)
-                arrow.says = say(wordOn(graph_.edges[*use.edge].origin));
+            Connector& arrow = connectUse(
+                use, above, made, {{stem, top}, {stem, box.centre().y}, {indent, box.centre().y}});
             if (!isFolded(UnitFold::ArrowWords) && !arrow.says.empty() &&
                 box.right() + 6 + labelWidth(arrow.says, m_.soft) <= width_)
                 arrow.label =
@@ -269,9 +270,7 @@ void Composer::loneUse() {
     } else {
         const auto* claim = node.as<application::Claim>();
         const Use use{node.id, node.id.kind, node.id.name, {}, claim ? claim->bytes : 0};
-        const double wide =
-            labelWidth(useText(use), {13, 500}) + (claim ? claimBoxMargins : tagMargins);
-        const Box box = at(addUseBox(use, {0, 0, std::min(wide, width_), 0}, useText(use))).box;
+        const Box box = at(addWholeUseBox(use, {})).box;
         y_ = box.bottom();
         if (claim && !isFolded(UnitFold::Volumes) && plan_.problems.empty())
             y_ = volume(survey_.volumeOf(node.id), 0, {0, y_ + m_.arrow - 5, box.w, 0});

@@ -184,9 +184,9 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
     const auto& facts = *node.as<application::Service>();
     const std::size_t board = add(Form::Sign, node.id, {0, y_, width, 0});
     const std::string ports = servicePortsText(facts, withTarget);
+    const std::string both = servicePortsText(facts, true);
     const std::string type = typeText(survey_, facts);
-    at(board).detail =
-        servicePortsText(facts, true) + (ports.empty() || type.empty() ? "" : " · ") + type;
+    at(board).detail = both + (ports.empty() || type.empty() ? "" : " · ") + type;
     at(board).broken = hasProblem(node);
     at(board).hollow = !paper_ && facts.endpoints == 0 && facts.externalName.empty();
 
@@ -200,7 +200,6 @@ std::size_t Composer::sign(const Node& node, double width, bool withTarget) {
         words.tryRight(ports, m_.code);
     } else {
         // Once arrows have no labels, the target port stands here if there is room.
-        const std::string both = servicePortsText(facts, true);
         const double room = words.room() - (isFolded(UnitFold::Volumes) ? 0 : forEndpoints);
         words.put(isFolded(UnitFold::ArrowWords) && labelWidth(both, m_.code) <= room ? both
                                                                                       : ports,
@@ -297,7 +296,7 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
     CardLines lines;
     if (named) lines.name = addNameRow(body);
 
-    const double row = cardRowHeight(42, 26);
+    const double row = sizeFor({.paper = 30, .roomy = 42, .compact = 26});
     const double middle = at(body).box.h + row / 2;
     const bool kindBesidePods = hasKindBesidePods(image, box.w);
     pods(body, middle, kindBesidePods ? labelWidth(node.id.kind, m_.soft) : badges(body, middle));
@@ -315,11 +314,6 @@ std::size_t Composer::card(const Box& box, bool named, const std::vector<std::si
     return body;
 }
 
-double Composer::cardRowHeight(double roomy, double compact) const {
-    if (!isFolded(UnitFold::Volumes)) return roomy;
-    return paper_ ? 30 : compact;
-}
-
 // On paper the kind stands beside the image, or beside the pods where the image is long.
 bool Composer::hasKindBesidePods(const std::string& image, double cardWidth) const {
     constexpr double forPods = 92;
@@ -335,7 +329,7 @@ bool Composer::hasKindBesidePods(const std::string& image, double cardWidth) con
 double Composer::addNameRow(std::size_t body) {
     const ObjectId& id = plan_.main->id;
     const bool roomy = !isFolded(UnitFold::Volumes);
-    const double row = cardRowHeight(35, 24);
+    const double row = sizeFor({.paper = 30, .roomy = 35, .compact = 24});
 
     TextLayout words = textLayout(body, unitInset + (roomy ? 1 : -1), unitInset, row);
     words.put(survey_.shownName(id.name), m_.name);
@@ -416,13 +410,12 @@ std::int32_t Composer::wantedPods() const {
 }
 
 Composer::PodSpacing Composer::spacePods(std::size_t count, double room) const {
-    const bool roomy = !isFolded(UnitFold::Volumes);
-    double pitch = roomy ? 24 : 18;
+    double pitch = isFolded(UnitFold::Volumes) ? 18 : 24;
     if (cluster::hasOrdinals(plan_.main->id.kind)) pitch += 4; // Each pod stands on a disk.
     if (pitch * static_cast<double>(count) > room) pitch = smallPodPitch;
 
-    const double compactRadius = paper_ ? 8.5 : 10.0;
-    const double radius = std::min(pitch / 2 - 0.5, roomy ? 13.0 : compactRadius);
+    const double radius =
+        std::min(pitch / 2 - 0.5, sizeFor({.paper = 8.5, .roomy = 13, .compact = 10}));
     const bool collapses = isFolded(UnitFold::Pods) || pitch * static_cast<double>(count) > room;
     if (count <= 1 || !collapses) return {pitch, radius, count};
 

@@ -1,5 +1,7 @@
 #include "diagram/application/composer.h"
 
+#include "base/strings.h"
+
 namespace maqueta::diagram {
 
 using application::EdgeType;
@@ -17,6 +19,7 @@ Piece widened(const Survey& survey, const Plan& plan, UnitFold fold, double leas
     for (int tries = 1;; ++tries) {
         Composer composer(survey, plan, fold, width);
         Piece piece = build(composer);
+        piece.width = width;
         const Shortfall& lack = composer.shortfall();
         // Words that fit exactly would wrap by a rounding error, so they get a little more.
         const double wanted = lack.wanted > 0 ? std::min(lack.wanted + 0.5, most - width) : 0;
@@ -97,7 +100,6 @@ Piece Composer::unit() {
         loneRule();
     }
     if (plan_.hubCallers > 0) hubCaption();
-    piece_.width = std::max(piece_.width, width_);
     piece_.height = y_;
     return std::move(piece_);
 }
@@ -130,17 +132,13 @@ void Composer::foldAway(const ObjectId& id, std::size_t into) {
 
 // All lines of the main object that have no exit yet leave at this point.
 void Composer::addExits(std::size_t element, Point tail) {
-    const auto taken = [&](auto member, std::size_t index) {
-        return std::ranges::any_of(piece_.exits,
-                                   [&](const Piece::Exit& exit) { return exit.*member == index; });
-    };
     for (const EdgeType type :
          {EdgeType::Routes, EdgeType::Selects, EdgeType::Calls, EdgeType::Owns, EdgeType::Refers})
         for (const std::size_t edge : survey_.from(plan_.main->id, type))
-            if (!taken(&Piece::Exit::edge, edge))
+            if (!base::findBy(piece_.exits, &Piece::Exit::edge, edge))
                 piece_.exits.push_back({element, tail, graph_.edges[edge].to.text(), edge});
     for (const std::size_t index : plan_.apart)
-        if (!taken(&Piece::Exit::problem, index))
+        if (!base::findBy(piece_.exits, &Piece::Exit::problem, index))
             piece_.exits.push_back(
                 {element, tail, survey_.unitKeyOf(graph_.problems[index]), {}, index});
     std::erase_if(piece_.exits, [&](const Piece::Exit& exit) {
@@ -211,13 +209,13 @@ void Composer::addFixButton(std::size_t index, double x, double room) {
 void Composer::problems(std::size_t above, double stemTop) {
     constexpr double stem = 13, indent = 26;
     for (const std::size_t index : plan_.problems) {
-        const bool refusal = graph_.problems[index].kind == application::Problem::Kind::Policy;
+        const application::Problem& told = graph_.problems[index];
+        const bool refusal = told.kind == application::Problem::Kind::Policy;
         // A page tells once what one policy refuses.
         std::vector<std::size_t> alike;
         for (const std::size_t other : plan_.problems)
-            if (paper_ && refusal && graph_.problems[other].kind == graph_.problems[index].kind &&
-                graph_.problems[other].details[0].text() ==
-                    graph_.problems[index].details[0].text())
+            if (paper_ && refusal && graph_.problems[other].kind == told.kind &&
+                graph_.problems[other].details[0].text() == told.details[0].text())
                 alike.push_back(other);
         if (!alike.empty() && alike.back() != index) continue;
 

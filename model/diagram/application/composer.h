@@ -100,7 +100,6 @@ private:
     void connectServices(const std::vector<std::size_t>& above, std::size_t card, bool withPort);
     // `box` has the height 0, and grows with each row. `policies` are indices into Graph::edges.
     std::size_t card(const Box& box, bool named, const std::vector<std::size_t>& policies);
-    double cardRowHeight(double roomy, double compact) const;
     bool hasKindBesidePods(const std::string& image, double cardWidth) const;
     // These three return the row's baseline.
     double addNameRow(std::size_t card);
@@ -118,7 +117,6 @@ private:
     // compose_trouble.cpp. What is wrong with a workload is written beside the pods, or in place of
     // the kind, the image or, last, the pods. If nothing fits, only the outline shows a failure.
     void trouble(std::size_t card, const CardLines& lines);
-    bool showsCauseOutside() const;
     bool fitLabel(std::size_t card, const Label& words, const LabelTest& yields);
     bool fitHeadline(std::size_t card, const CardLines& lines, const std::string& text,
                      double baseline, const LabelTest& yields);
@@ -138,10 +136,12 @@ private:
     void namesAsLines(std::size_t card, Point& cursor, const std::vector<Use>& all);
     void addUsesAndProblems(std::size_t above);
     bool addUsesInRow(std::size_t above, std::vector<Use> all);
-    void connectUse(const Use& use, std::size_t from, std::size_t to, double top);
+    Connector& connectUse(const Use& use, std::size_t from, std::size_t to,
+                          std::vector<Point> points);
     void addVolumeBelow(const Use& use, std::size_t element);
     std::vector<Use> claimsOfReplicas(const Use& claims) const;
     std::size_t addUseBox(const Use& use, const Box& box, const std::string& text);
+    std::size_t addWholeUseBox(const Use& use, Point corner);
     void foldUse(const Use& use, std::size_t into);
     double volume(const Node* node, std::size_t claim, const Box& box);
     void loneUse();
@@ -162,8 +162,6 @@ private:
     void otherKind();
     void list();
     std::string kindText(const Node& node) const;
-    void endCard(std::size_t body); // Adds its lines to other units, and its problems.
-
     void quota(const Node& node, double x);
 
     // compose_figure.cpp
@@ -177,7 +175,7 @@ private:
     const Survey& survey_;
     const application::Graph& graph_;
     const Plan& plan_;
-    UnitFold fold_;
+    UnitFold fold_; // On paper it is always Arrow.
     bool paper_;
     Measures m_;
     double width_;

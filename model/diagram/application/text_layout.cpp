@@ -46,13 +46,6 @@ TextLayout::TextLayout(Element& element, Shortfall& shortfall, Point start, doub
     , first_(start.y)
     , lineHeight_(lineHeight) {}
 
-void TextLayout::write(std::string_view text, const Label::Style& style) {
-    const double width = labelWidth(text, style);
-    shortfall_.needed = std::max(shortfall_.needed, width - room());
-    element_.labels.push_back({at_, std::string(text), style});
-    at_.x += width + betweenLabels;
-}
-
 void TextLayout::flow(std::string_view text, const Label::Style& style) {
     while (!text.empty()) {
         std::string_view rest = text;
@@ -61,8 +54,11 @@ void TextLayout::flow(std::string_view text, const Label::Style& style) {
                             .px = style.px,
                             .face = faceOf(style),
                             .breaks = style.mono ? Breaks::InCode : Breaks::AtHyphens});
-        if (labelWidth(line, style) <= room() || at_.x <= left_) {
-            write(line, style);
+        const double width = labelWidth(line, style);
+        if (width <= room() || at_.x <= left_) {
+            shortfall_.needed = std::max(shortfall_.needed, width - room());
+            element_.labels.push_back({at_, std::string(line), style});
+            at_.x += width + betweenLabels;
             text = rest;
         }
         if (!text.empty()) newLine();

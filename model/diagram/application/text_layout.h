@@ -46,7 +46,6 @@ public:
 
 private:
     void flow(std::string_view text, const Label::Style& style);
-    void write(std::string_view text, const Label::Style& style);
 
     Element& element_;
     Shortfall& shortfall_;
