@@ -20,15 +20,14 @@ double columnsWithin(const std::vector<std::size_t>& children) {
 
 // Returns how many machines fit side by side on a page with legible text. With very many machines,
 // rows grow longer so that there are about as many rows as columns.
-double machinesInRow(const Outline& outline, const ShapeTree& tree,
-                     const std::vector<std::size_t>& machines) {
+double machinesInRow(const ShapeTree& tree, const std::vector<std::size_t>& machines) {
     constexpr double lettersOnPage = 150;
     constexpr double aroundText = 10;   // letters
     constexpr double ofAHexagon = 1.25; // its corners
     double widest = 1;
     for (const std::size_t machine : machines)
         for (const std::size_t child : tree.children[machine]) {
-            const Shape& shape = outline.shapes[child];
+            const Shape& shape = tree.shapes[child];
             const auto letters =
                 static_cast<double>(std::max(shape.name.size(), shape.detail.size()));
             widest = std::max(widest, (letters * ofAHexagon + aroundText) *
@@ -64,14 +63,10 @@ StackedPairs rowsOfUnits(const Outline& outline, const ShapeTree& tree) {
 }
 
 // Returns the machine that holds most shapes in the last row of `machines`, which is not empty.
-std::size_t fullestOfLastRow(const Outline& outline, const ShapeTree& tree,
-                             const std::vector<std::size_t>& machines) {
-    const auto inRow = static_cast<std::size_t>(std::ceil(machinesInRow(outline, tree, machines)));
-    const auto lastRow = static_cast<std::ptrdiff_t>(std::min(machines.size(), inRow));
-    return *std::max_element(machines.end() - lastRow, machines.end(),
-                             [&](std::size_t a, std::size_t b) {
-                                 return tree.children[a].size() < tree.children[b].size();
-                             });
+std::size_t fullestOfLastRow(const ShapeTree& tree, const std::vector<std::size_t>& machines) {
+    const auto inRow = static_cast<std::size_t>(std::ceil(machinesInRow(tree, machines)));
+    return std::ranges::max(std::span(machines).last(std::min(machines.size(), inRow)), {},
+                            [&](std::size_t machine) { return tree.children[machine].size(); });
 }
 
 // Puts the plates in rows below `machines`. A plate that an arrow reaches is left out, because the
@@ -93,7 +88,7 @@ void addRowsOfPlates(const Outline& outline, const ShapeTree& tree,
 
     constexpr std::size_t platesInRow = 5;
     if (!machines.empty()) {
-        const std::size_t lowest = tree.bottomOf(fullestOfLastRow(outline, tree, machines));
+        const std::size_t lowest = tree.bottomOf(fullestOfLastRow(tree, machines));
         for (std::size_t i = 0; i < std::min(plates.size(), platesInRow); ++i)
             out.emplace_back(lowest, plates[i]);
     }
@@ -107,11 +102,10 @@ void addRowsOfPlates(const Outline& outline, const ShapeTree& tree,
 
 ShapeTree::ShapeTree(const Outline& outline)
     : children(outline.shapes.size()), shapes(outline.shapes) {
-    for (std::size_t i = 0; i < outline.shapes.size(); ++i) {
-        if (outline.shapes[i].kind == ShapeKind::Zone)
-            continue; // an area without anything of its own
-        if (outline.shapes[i].shown == Shown::WherePlaced) continue;
-        if (const auto parent = outline.shapes[i].parent)
+    for (std::size_t i = 0; i < shapes.size(); ++i) {
+        if (shapes[i].kind == ShapeKind::Zone) continue; // an area without anything of its own
+        if (shapes[i].shown == Shown::WherePlaced) continue;
+        if (const auto parent = shapes[i].parent)
             children[*parent].push_back(i);
         else
             roots.push_back(i);
@@ -154,7 +148,7 @@ StackedPairs rowsOf(const Outline& outline, const ShapeTree& tree) {
     }
 
     StackedPairs machines;
-    for (const auto& row : {above, below}) inRows(row, machinesInRow(outline, tree, row), machines);
+    for (const auto& row : {above, below}) inRows(row, machinesInRow(tree, row), machines);
     for (const auto& [upper, lower] : machines)
         out.emplace_back(tree.bottomOf(upper), tree.topOf(lower));
 

@@ -9,8 +9,8 @@ std::string numbered(std::size_t index) {
     return "n" + std::to_string(index);
 }
 
-const char* classOf(const Shape& shape) {
-    switch (shape.state) {
+const char* classOf(ShapeState state) {
+    switch (state) {
     case ShapeState::Good: return "";
     case ShapeState::Leads: return "leads";
     case ShapeState::Waiting: return "waiting";
@@ -63,25 +63,24 @@ std::string mermaidNode(const Shape& shape, std::size_t index) {
     default: break;
     }
     std::string out = numbered(index) + open + label + close;
-    if (const std::string name = classOf(shape); !name.empty()) out += ":::" + name;
+    if (const std::string name = classOf(shape.state); !name.empty()) out += ":::" + name;
     return out;
 }
 
-std::string mermaidShape(const Outline& outline, const ShapeTree& tree, std::size_t index,
-                         const std::string& indent) {
-    const Shape& shape = outline.shapes[index];
+std::string mermaidShape(const ShapeTree& tree, std::size_t index, const std::string& indent) {
+    const Shape& shape = tree.shapes[index];
     const std::vector<std::size_t>& children = tree.children[index];
     if (!tree.isFilledGroup(index)) return indent + mermaidNode(shape, index) + "\n";
     if (shape.kind == ShapeKind::Unit && children.size() == 1)
-        return mermaidShape(outline, tree, children.front(), indent);
+        return mermaidShape(tree, children.front(), indent);
     const std::string inner = indent + "    ";
     std::string out = indent + "subgraph " + numbered(index) + "[" + mermaidLabel(shape, " · ") +
                       "]\n" + inner + "direction TB\n"; // Without lines it would lie on its side.
-    for (const std::size_t child : children) out += mermaidShape(outline, tree, child, inner);
+    for (const std::size_t child : children) out += mermaidShape(tree, child, inner);
     for (const auto& [upper, lower] : rowsWithin(shape, children))
         out += inner + numbered(upper) + " ~~~ " + numbered(lower) + "\n";
     out += indent + "end\n";
-    if (const std::string name = shape.kind == ShapeKind::Unit ? "unit" : classOf(shape);
+    if (const std::string name = shape.kind == ShapeKind::Unit ? "unit" : classOf(shape.state);
         !name.empty())
         out += indent + "class " + numbered(index) + " " + name + "\n";
     return out;
@@ -102,20 +101,21 @@ std::string mermaidLink(const Line& line) {
 std::string writeMermaid(const Outline& outline) {
     const ShapeTree tree(outline);
     std::string out = "flowchart TB\n";
-    for (const std::size_t root : tree.roots) out += mermaidShape(outline, tree, root, "    ");
+    for (const std::size_t root : tree.roots) out += mermaidShape(tree, root, "    ");
     for (const Line& line : outline.lines)
         if (line.shown != Shown::WherePlaced)
             out += "    " + numbered(line.from) + mermaidLink(line) + numbered(line.to) + "\n";
     for (const auto& [upper, lower] : rowsOf(outline, tree))
         out += "    " + numbered(upper) + " ~~~ " + numbered(lower) + "\n";
     if (outline.directed) out += "    classDef unit fill:none,stroke:none\n";
-    const auto look = [&](const char* name, ShapeState state, const char* more) {
-        out += std::string("    classDef ") + name + " stroke:" + colourOf(state) + more + "\n";
+    const auto look = [&](ShapeState state, const char* more) {
+        out += std::string("    classDef ") + classOf(state) + " stroke:" + colourOf(state) + more +
+               "\n";
     };
-    look("leads", ShapeState::Leads, ",stroke-width:2px");
-    look("waiting", ShapeState::Waiting, "");
-    look("trouble", ShapeState::Trouble, ",stroke-width:2px");
-    look("off", ShapeState::Off, ",stroke-dasharray:4 3");
+    look(ShapeState::Leads, ",stroke-width:2px");
+    look(ShapeState::Waiting, "");
+    look(ShapeState::Trouble, ",stroke-width:2px");
+    look(ShapeState::Off, ",stroke-dasharray:4 3");
     return out;
 }
 

@@ -217,8 +217,7 @@ void addConfirmations(StoreDraft& draft, const std::vector<std::size_t>& voters,
         const double x = (row.box.right() + tally.x) / 2,
                      y = std::clamp(from.y, tally.y + 0.3, tally.bottom() - 0.7);
         Road road;
-        for (const Point point : {from, Point{x, from.y}, Point{x, y}, Point{tally.x, y}})
-            road.to(point);
+        road.to(Road{{from, {x, from.y}, {x, y}, {tally.x, y}}});
 
         draft.addThinLine(std::move(road.points), look);
         if (look == Look::Good)

@@ -261,9 +261,7 @@ void addRestoredMembers(StoreDraft& draft, const Box& row, Point from) {
         const double x =
             member + 1 == draft.store.members.size() ? std::max(from.x, box.x + 1) : box.centre().x;
         Road road;
-        for (const Point point :
-             {from, from + Point{0, 0.8}, Point{x, from.y + 0.8}, Point{x, box.y}})
-            road.to(point);
+        road.to(Road{{from, from + Point{0, 0.8}, {x, from.y + 0.8}, {x, box.y}}});
         draft.addLink(std::move(road.points));
     }
 }

@@ -1,5 +1,5 @@
 #include "diagram/store/store_draft.h"
-#include "diagram/layered/layered.h"
+#include "base/strings.h"
 #include "diagram/machine/machine_forms.h"
 
 #include <algorithm>
@@ -11,8 +11,8 @@ TextRow StoreDraft::wordsIn(const Box& line) {
 }
 
 WorkerCard& StoreDraft::cardOf(std::uint32_t machine) {
-    const auto known = std::ranges::find(layout.workers, machine, &WorkerCard::machine);
-    if (known != layout.workers.end()) return *known;
+    if (WorkerCard* known = base::findBy(layout.workers, &WorkerCard::machine, machine))
+        return *known;
 
     layout.workers.emplace_back().machine = machine;
     layout.workers.back().words = 1;
@@ -45,8 +45,7 @@ std::size_t StoreDraft::addMember(std::size_t member, const Box& box) {
 }
 
 void StoreDraft::addLink(std::vector<Point> points, DrawnShape::Look look) {
-    DrawnLine line{.kind = DrawnLine::Kind::Link, .road = {std::move(points)}, .look = look};
-    sketch.add(std::move(line));
+    sketch.add(DrawnLine{.kind = DrawnLine::Kind::Link, .road = {std::move(points)}, .look = look});
 }
 
 void StoreDraft::addThinLine(std::vector<Point> points, DrawnShape::Look look) {

@@ -58,9 +58,8 @@ void addChoices(TrafficDraft& draft, const RequestCloseUp& closeUp, const Box& c
             closeUp.choices[i], style);
 
         Road road{{root}};
-        for (const Point point :
-             {Point{bend, root.y}, {bend, box.centre().y}, {box.x - 0.2 * words, box.centre().y}})
-            road.to(point);
+        road.to(
+            Road{{{bend, root.y}, {bend, box.centre().y}, {box.x - 0.2 * words, box.centre().y}}});
         draft.sketch.add(
             DrawnLine{.kind = isChosen ? DrawnLine::Kind::Chosen : DrawnLine::Kind::Choice,
                       .road = road,

@@ -185,9 +185,7 @@ private:
 
         // The ports have a place among the facts, or else they lead the endpoints.
         const std::vector<std::string> ports = waysToSayPorts(service);
-        const bool hasLineToSpare = line_ + 2 < rows_.size();
-        if (!ports.empty() && !row().fits(ports.front(), usualText) && hasLineToSpare) ++line_;
-        const bool hasSaidPorts = ports.empty() || row().putWhole(ports.front(), usualText);
+        const bool hasSaidPorts = ports.empty() || putFact(ports.front(), usualText);
 
         beginList();
         if (!hasSaidPorts)
@@ -210,9 +208,7 @@ private:
              {typeText(service), selector,
               std::string(service.localOutside ? "externalTrafficPolicy: Local" : ""),
               service.ns == "default" ? "" : "namespace " + service.ns}) {
-            const bool hasLineToSpare = line_ + 2 < rows_.size();
-            if (!fact.empty() && !row().fits(fact, softText) && hasLineToSpare) ++line_;
-            if (row().putWhole(fact, softText) || fact != selector) continue;
+            if (fact.empty() || putFact(fact, softText) || fact != selector) continue;
 
             // The label that tells it from other Services stands for all.
             const std::string brief = sketch_.say({MAQUETA_TEXT("Traffic", "selects {labels}"),
@@ -246,14 +242,19 @@ private:
 
     TextRow& row() { return rows_[line_]; }
 
+    bool putFact(const std::string& fact, const DrawnText::Style& style) {
+        const bool hasLineToSpare = line_ + 2 < rows_.size();
+        if (!row().fits(fact, style) && hasLineToSpare) ++line_;
+        return row().putWhole(fact, style);
+    }
+
     void beginList() {
         ++line_;
         if (record_.trouble.empty()) return;
 
         const std::string word = sketch_.say(record_.trouble.word),
                           plain = sketch_.say(record_.trouble.plain);
-        const bool repeatsWord = plain.find(word) != std::string::npos;
-        row().put(repeatsWord ? plain : word + ": " + plain, failedText);
+        row().put(base::contains(plain, word) ? plain : word + ": " + plain, failedText);
     }
 
     // The last line keeps room to count what follows.
@@ -307,7 +308,7 @@ std::size_t addClosedRecord(ShapeSketch& sketch, const TrafficRecord& record, co
 
     TextRow title(sketch, shape, lineOf(inside, 0, lines));
     if (record.service) putHexagon(sketch, title, record, Form::Pod, look);
-    title.put(record.closedTitle(), usualText);
+    title.put(record.closedTitle, usualText);
     if (lines == 1 && !record.service) title.putWhole(sketch.say(kindOf(record)), softText);
     if (lines > 1)
         TextRow(sketch, shape, lineOf(inside, 1, lines))
@@ -317,8 +318,8 @@ std::size_t addClosedRecord(ShapeSketch& sketch, const TrafficRecord& record, co
 
 double closedWidthOf(const ShapeSketch& sketch, const TrafficRecord& record, bool twoLines) {
     const double words = sketch.words();
-    double width = sketch.widthOf(record.closedTitle(), usualText) +
-                   (record.service ? beforeTitle * words : 0);
+    double width =
+        sketch.widthOf(record.closedTitle, usualText) + (record.service ? beforeTitle * words : 0);
     if (twoLines)
         width = std::max(width, sketch.widthOf(sketch.say(summaryOf(record)), boldText));
     else if (!record.service)

@@ -2,6 +2,7 @@
 
 #include "application/graph.h"
 #include "base/strings.h"
+#include "diagram/text/picture_names.h"
 #include "diagram/text/short_names.h"
 #include "picture/pod_table.h"
 #include "picture/words/workload_trouble.h"
@@ -19,33 +20,33 @@ using application::Problem;
 constexpr const char* noEndpoints = MAQUETA_TEXT("Application", "no endpoints");
 
 RecordTrouble recordTroubleOf(const Problem& problem) {
-    if (problem.kind == Problem::Kind::Selector)
+    const auto withTitle = [&](const char* word) {
+        return RecordTrouble{{word}, problem.title, problem.message};
+    };
+    switch (problem.kind) {
+    case Problem::Kind::Selector:
         return {{noEndpoints}, {MAQUETA_TEXT("Application", "selects no pod")}, problem.message};
-    if (problem.kind == Problem::Kind::Service)
+    case Problem::Kind::Service:
         return {{MAQUETA_TEXT("Application", "no Service")},
                 {MAQUETA_TEXT("Application", "no Service {name}"), {{"name", problem.target.name}}},
                 problem.message};
-    const bool ofPods = problem.object.kind == "Service";
-    const base::Sentence plain =
-        !ofPods ? problem.title
-                : base::Sentence{MAQUETA_TEXT("Application", "nothing at port {port}"),
-                                 {{"port", std::to_string(problem.port)}}};
-    if (problem.kind == Problem::Kind::Policy)
-        return {{MAQUETA_TEXT("Application", "blocked")}, problem.title, problem.message};
-    if (problem.kind == Problem::Kind::Unserved)
-        return {{MAQUETA_TEXT("Application", "not served")}, problem.title, problem.message};
-    if (problem.kind != Problem::Kind::Port)
-        return {{MAQUETA_TEXT("Application", "not found")}, problem.title, problem.message};
-    return {{ofPods ? MAQUETA_TEXT("Application", "wrong targetPort")
-                    : MAQUETA_TEXT("Application", "wrong port")},
-            problem.port != 0 ? plain : problem.title,
-            problem.message};
+    case Problem::Kind::Policy: return withTitle(MAQUETA_TEXT("Application", "blocked"));
+    case Problem::Kind::Unserved: return withTitle(MAQUETA_TEXT("Application", "not served"));
+    case Problem::Kind::Port: break;
+    default: return withTitle(MAQUETA_TEXT("Application", "not found"));
+    }
+
+    if (problem.object.kind != "Service")
+        return withTitle(MAQUETA_TEXT("Application", "wrong port"));
+    RecordTrouble trouble = withTitle(MAQUETA_TEXT("Application", "wrong targetPort"));
+    if (problem.port != 0)
+        trouble.plain = {MAQUETA_TEXT("Application", "nothing at port {port}"),
+                         {{"port", std::to_string(problem.port)}}};
+    return trouble;
 }
 
 // A router with several lines says which of them names the missing Service.
 RecordTrouble routerTroubleOf(const cluster::RouterPicture& router, const Problem& problem) {
-    if (problem.kind == Problem::Kind::Unserved)
-        return {{MAQUETA_TEXT("Application", "not served")}, problem.title, problem.message};
     RecordTrouble trouble = recordTroubleOf(problem);
     if (router.lines.size() < 2) return trouble;
     const auto* broken =
@@ -144,9 +145,7 @@ void dropSharedPrefix(TrafficRecords& records) {
         return;
 
     const std::string prefix = sharedPrefixOf(titles);
-    for (TrafficRecord& record : records)
-        if (!prefix.empty() && record.title.starts_with(prefix))
-            record.shortTitle = "…" + record.title.substr(prefix.size());
+    for (TrafficRecord& record : records) record.closedTitle = withoutPrefix(record.title, prefix);
 }
 
 } // namespace
@@ -181,6 +180,7 @@ TrafficRecords trafficRecordsOf(const cluster::Picture& picture, const applicati
         const bool needsNamespace = picture.isOutsideContext(record.id.ns) ||
                                     (homes[record.id.name].size() > 1 && !record.id.ns.empty());
         record.title = (needsNamespace ? record.id.ns + '/' : "") + record.id.name;
+        record.closedTitle = record.title;
     }
     dropSharedPrefix(records);
     return records;

@@ -26,9 +26,7 @@ struct TrafficRecord {
     std::string workload = {}; // The workload whose colour a Service takes.
     RecordTrouble trouble = {};
     base::Sentence protects = {}, allows = {};
-    std::string shortTitle = {}; // Empty unless the title has a prefix that most records share.
-
-    const std::string& closedTitle() const { return shortTitle.empty() ? title : shortTitle; }
+    std::string closedTitle = {}; // The title, without a long prefix that most records share.
 };
 using TrafficRecords = std::vector<TrafficRecord>;
 

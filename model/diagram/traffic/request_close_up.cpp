@@ -18,6 +18,10 @@ base::Sentence withPort(const std::string& address, std::int32_t port) {
     return verbatim(port == 0 ? address : address + ':' + std::to_string(port));
 }
 
+base::Sentence formerAddress(const std::string& address) {
+    return {MAQUETA_TEXT("Traffic", "was {address}"), {{"address", address}}};
+}
+
 RequestCloseUp answerOfDns(const cluster::RequestLeg& leg, Event event) {
     constexpr std::size_t mostShown = 3;
     RequestCloseUp out{
@@ -135,9 +139,7 @@ RequestCloseUp packetOf(const cluster::RequestLeg& leg, Event event) {
     if (leg.fromAddress.empty()) from.value = {MAQUETA_TEXT("Traffic", "a visitor")};
 
     if (!leg.source.empty() && event >= Event::Picked && event != Event::Answered)
-        from = {{fromLabel},
-                verbatim(leg.source),
-                {MAQUETA_TEXT("Traffic", "was {address}"), {{"address", leg.fromAddress}}}};
+        from = {{fromLabel}, verbatim(leg.source), formerAddress(leg.fromAddress)};
 
     Fact to{
         {toLabel}, withPort(leg.toAddress, leg.toPort), verbatim(leg.toWorkload), isFailure(event)};
@@ -156,10 +158,9 @@ RequestCloseUp packetOf(const cluster::RequestLeg& leg, Event event) {
     if (isBeforeRule) {
         const bool passesBalancer = event == Event::LoadBalancer && !leg.dialled.empty();
         to.value = withPort(leg.dialled.empty() ? leg.asks : leg.dialled, leg.port);
-        to.note = {passesBalancer ? MAQUETA_TEXT("Traffic", "was {address}") : "",
-                   {{"address", leg.address}}};
+        to.note = passesBalancer ? formerAddress(leg.address) : base::Sentence();
     } else if (leg.dialled != leg.toAddress && event != Event::Arrives) {
-        to.note = {MAQUETA_TEXT("Traffic", "was {address}"), {{"address", leg.dialled}}};
+        to.note = formerAddress(leg.dialled);
     }
     return {{MAQUETA_TEXT("Traffic", "The packet")}, {from, to}};
 }

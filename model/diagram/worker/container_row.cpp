@@ -53,11 +53,9 @@ void addUse(ShapeSketch& sketch, std::size_t podShape, const WorkerPicture::Use&
                           .dashed = use.limit == 0});
 }
 
-UseWords wordsOfCpu(const ShapeSketch& sketch, const WorkerPicture::Container& container) {
-    const WorkerPicture::Use& cpu = container.cpu;
-    UseWords words{millicoresText(cpu.used), millicoresText(cpu.limit)};
-    if (!cpu.isAtLimit()) return words;
-    return {sketch.say({MAQUETA_TEXT("Worker", "throttled")}), words.limit,
+UseWords wordsOfCpu(const ShapeSketch& sketch, const WorkerPicture::Use& cpu) {
+    if (!cpu.isAtLimit()) return {millicoresText(cpu.used), millicoresText(cpu.limit)};
+    return {sketch.say({MAQUETA_TEXT("Worker", "throttled")}), millicoresText(cpu.limit),
             DrawnShape::Look::Warning};
 }
 
@@ -103,7 +101,7 @@ void addContainerRow(ShapeSketch& sketch, std::size_t podShape,
         WorkerPicture::Use memory = container.memory;
         if (ranOutOfMemory(container)) memory.used = memory.limit; // Its bar stays as it ended.
 
-        addUse(sketch, podShape, container.cpu, wordsOfCpu(sketch, container), columns.cpu);
+        addUse(sketch, podShape, container.cpu, wordsOfCpu(sketch, container.cpu), columns.cpu);
         addUse(sketch, podShape, memory, wordsOfMemory(container), columns.memory);
         return;
     }
