@@ -4,7 +4,7 @@
 
 namespace maqueta::views {
 
-// Called by the first canvas.
+// Qt ignores all calls but the first.
 void installCanvasAccess();
 
 } // namespace maqueta::views

@@ -1,26 +1,18 @@
 #include "views/canvas/canvas_view.h"
 
-#include "diagram/figure/panel_places.h"
 #include "diagram/layout/areas.h"
 #include "views/canvas/canvas_access.h"
 #include "views/canvas/canvas_scene.h"
-#include "views/canvas/controls/minimap.h"
 #include "views/canvas/controls/row_opener.h"
 #include "views/canvas/differences.h"
 #include "views/canvas/overlay.h"
 #include "views/canvas/part_places.h"
 #include "views/canvas/shown_drawing.h"
 #include "views/canvas/tools/cable_tool.h"
-#include "views/canvas/tools/card_mover.h"
-#include "views/canvas/tools/cut_tool.h"
 #include "views/canvas/tools/fault_slider.h"
 #include "views/canvas/tools/power_tool.h"
 #include "views/canvas/tools/select_tool.h"
-#include "views/canvas/tools/zoom_tool.h"
-#include "views/canvas/wiring/board_edits.h"
-#include "views/canvas/wiring/drop_tool.h"
 #include "views/canvas/wiring/name_editor.h"
-#include "views/canvas/wiring/remedy_tool.h"
 #include "views/canvas/wiring/unit_mover.h"
 #include "views/canvas/wiring/wire_tool.h"
 #include "views/style/as_is.h"
@@ -35,11 +27,7 @@ namespace maqueta::views {
 CanvasView::CanvasView(QWidget* parent) : CanvasView(parent, true) {}
 
 CanvasView::CanvasView(QWidget* parent, bool editsObjects)
-    : QGraphicsView(parent)
-    , scene_(new CanvasScene(this))
-    , minimap_(new Minimap(*scene_, viewport())) {
-    connect(minimap_, &Minimap::wanted, this,
-            [this](QPointF centre) { pan(viewport()->rect().center() - mapFromScene(centre)); });
+    : QGraphicsView(parent), scene_(new CanvasScene(this)) {
     connect(this, &CanvasView::selectionChanged, scene_, &CanvasScene::followSelection);
     connect(scene_, &CanvasScene::boardArrived, this, [this](bool needsFit) {
         outgrown_ = outgrown_ || needsFit;
@@ -82,8 +70,7 @@ CanvasView::CanvasView(QWidget* parent, bool editsObjects)
     setAcceptDrops(editsObjects);
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
-    static const bool access = (installCanvasAccess(), true);
-    Q_UNUSED(access);
+    installCanvasAccess();
     setAccessibleName(tr("The cluster"));
     setMinimumSize(240, 120);
 }
@@ -111,9 +98,13 @@ void CanvasView::showFrame(bool paintsAll) {
     if (!lit_.isEmpty()) shown.focus = lit_;
     scene_->setFrame(shown);
     outgrown_ = outgrown_ || reach() != before;
-    if (!scene_->empty())
-        for (CanvasTool* tool : std::as_const(tools_)) tool->follow();
+    letToolsFollow();
     followExtent();
+}
+
+void CanvasView::letToolsFollow() {
+    if (scene_->empty()) return;
+    for (CanvasTool* tool : std::as_const(tools_)) tool->follow();
 }
 
 // A machine's place holds only where a person has given it, on the control plane.
@@ -155,10 +146,6 @@ void CanvasView::preview(diagram::LayoutOptions options) {
 void CanvasView::endPreview() {
     preview_ = nullptr;
     showFrame();
-}
-
-const Frame& CanvasView::currentFrame() const {
-    return frame_;
 }
 
 void CanvasView::setTheme(Theme theme) {
@@ -244,9 +231,7 @@ void CanvasView::setAffected(const QVector<Part>& parts) {
 }
 
 void CanvasView::setVictims(const QVector<Part>& pods) {
-    if (pods == scene_->marks().victims) return;
-    scene_->editMarks().victims = pods;
-    scene_->update();
+    if (std::exchange(scene_->editMarks().victims, pods) != pods) scene_->update();
 }
 
 QStringList CanvasView::labelKeys() const {
@@ -260,10 +245,6 @@ QStringList CanvasView::labelKeys() const {
 Part CanvasView::partAt(QPoint viewportPoint) const {
     const Part moving = shown_->movingPartAt(mapToScene(viewportPoint));
     return moving ? moving : scene_->partAt(mapToScene(viewportPoint));
-}
-
-QRectF CanvasView::seen() const {
-    return mapToScene(viewport()->rect()).boundingRect();
 }
 
 CanvasChoices CanvasView::choices() const {
@@ -280,48 +261,9 @@ diagram::Room CanvasView::room() const {
     return scene_->room();
 }
 
-double CanvasView::zoom() const {
-    return transform().m11();
-}
-
-bool CanvasView::isFitted() const {
-    return zoom_->fitted();
-}
-
 bool CanvasView::keepsItsSizeIn(int width) const {
     return !zoom_->fitted() || scene_->empty() ||
            scene_->keepsItsShapeIn(QSize(width, viewport()->height()));
-}
-
-void CanvasView::seenChanged() {
-    scene_->setSeen(seen());
-    minimap_->setSeen(seen());
-    if (!scene_->empty())
-        for (CanvasTool* tool : std::as_const(tools_)) tool->follow();
-}
-
-void CanvasView::fit() {
-    zoom_->fit();
-}
-
-void CanvasView::refit() {
-    if (zoom_->fitted()) fit();
-}
-
-void CanvasView::actualSize() {
-    zoom_->zoomTo(viewport()->rect().center(), 1);
-}
-
-void CanvasView::zoomBy(double factor) {
-    zoom_->zoomTo(viewport()->rect().center(), zoom() * factor);
-}
-
-void CanvasView::pan(QPoint by) {
-    zoom_->pan(by);
-}
-
-void CanvasView::reveal(const QRectF& box) {
-    zoom_->reveal(box);
 }
 
 void CanvasView::resizeEvent(QResizeEvent* event) {
@@ -375,8 +317,8 @@ void CanvasView::setFocusedPart(const Part& part) {
 bool CanvasView::focusNextPrevChild(bool next) {
     const bool onButton = viewport()->isAncestorOf(focusWidget());
     if (scene_->empty() || onButton) return QGraphicsView::focusNextPrevChild(next);
-    const QVector<Part> stops = scene_->walk();
-    qsizetype at = stops.indexOf(scene_->marks().focused);
+    const QVector<Part> stops = parts();
+    qsizetype at = stops.indexOf(focusedPart());
     at = next ? at + 1 : (at < 0 ? stops.size() - 1 : at - 1);
     if (at < 0 || at >= stops.size()) { // leaves the canvas
         setFocusedPart({});
@@ -386,47 +328,11 @@ bool CanvasView::focusNextPrevChild(bool next) {
     return true;
 }
 
-void CanvasView::arm(const DragItem& item) {
-    drops_->arm(item);
-}
-
-bool CanvasView::use(const DragItem& item) {
-    return drops_->use(item);
-}
-
 void CanvasView::beginCut(const QStringList& oneSide) {
     if (scene_->empty()) return;
     cuts_->begin(scene_->layout().highway.centre().x, oneSide);
     // A menu that asked for it gives the focus back to somebody else first.
     QTimer::singleShot(0, this, [this] { setFocus(); });
-}
-
-bool CanvasView::cutting() const {
-    return cuts_->active();
-}
-
-void CanvasView::align(Alignment how) {
-    cards_->align(how);
-}
-
-CardMoves CanvasView::placesOf(Arrangement how, const QString& label) const {
-    return cards_->placesOf(how, label);
-}
-
-void CanvasView::showProblem(int step) {
-    remedies_->showProblem(step);
-}
-
-void CanvasView::tidyUp() {
-    edits_->tidyUp();
-}
-
-void CanvasView::settlePlaces() {
-    edits_->settle();
-}
-
-void CanvasView::showAnswer(const EditAnswer& answer) {
-    edits_->answer(answer);
 }
 
 QString CanvasView::hintFor(const Part& part) const {
@@ -442,9 +348,8 @@ void CanvasView::fillMenu(QMenu& menu, const Part& part) {
 }
 
 CanvasTool* CanvasView::busyTool() const {
-    for (CanvasTool* tool : tools_)
-        if (tool->busy()) return tool;
-    return nullptr;
+    const auto busy = std::ranges::find_if(tools_, &CanvasTool::busy);
+    return busy == tools_.end() ? nullptr : *busy;
 }
 
 void CanvasView::cancelTools(const CanvasTool* except) {
@@ -469,10 +374,6 @@ void CanvasView::mousePressEvent(QMouseEvent* event) {
     pressed_ = true;
     offer(event->type() == QEvent::MouseButtonPress ? &CanvasTool::press : &CanvasTool::doubleClick,
           *event);
-}
-
-void CanvasView::mouseDoubleClickEvent(QMouseEvent* event) {
-    mousePressEvent(event);
 }
 
 void CanvasView::mouseMoveEvent(QMouseEvent* event) {
@@ -558,9 +459,7 @@ bool CanvasView::viewportEvent(QEvent* event) {
 }
 
 void CanvasView::setDifferences(const QVector<Part>& parts) {
-    if (parts == differences_) return;
-    differences_ = parts;
-    viewport()->update();
+    if (std::exchange(differences_, parts) != parts) viewport()->update();
 }
 
 void CanvasView::drawGround(QPainter& painter, const QRectF& rect) {

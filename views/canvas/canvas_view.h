@@ -11,6 +11,12 @@
 #include "views/canvas/drag/drop.h"
 #include "views/canvas/frame.h"
 #include "views/canvas/part.h"
+#include "views/canvas/tools/card_mover.h"
+#include "views/canvas/tools/cut_tool.h"
+#include "views/canvas/tools/zoom_tool.h"
+#include "views/canvas/wiring/board_edits.h"
+#include "views/canvas/wiring/drop_tool.h"
+#include "views/canvas/wiring/remedy_tool.h"
 #include "views/style/stock.h"
 #include "views/style/theme.h"
 
@@ -20,23 +26,12 @@
 #include <memory>
 #include <vector>
 
-class QMenu;
-
 namespace maqueta::views {
 
-class BoardEdits;
 class CanvasScene;
-class CanvasTool;
-class CardMover;
-class CutTool;
-class DropTool;
-class Minimap;
 class RowOpener;
-class RemedyTool;
 class SelectTool;
 class ShownDrawing;
-class ZoomTool;
-struct EditAnswer;
 struct PaintedShape;
 struct Written;
 
@@ -50,7 +45,7 @@ public:
 
     using QGraphicsView::setViewportMargins;
     void setFrame(const Frame& frame);
-    const Frame& currentFrame() const;
+    const Frame& currentFrame() const { return frame_; }
     void setTheme(Theme theme);
     Theme theme() const;
     // Text and strokes x1.5 for a projector.
@@ -66,9 +61,9 @@ public:
     void light(const QVector<Part>& parts);
 
     // What is in sight, in units of the scene, and how many pixels one of them has.
-    QRectF seen() const;
-    double zoom() const;
-    bool isFitted() const; // Nobody has zoomed or panned since it was fitted.
+    QRectF seen() const { return mapToScene(viewport()->rect()).boundingRect(); }
+    double zoom() const { return transform().m11(); }
+    bool isFitted() const { return zoom_->fitted(); } // Nobody has zoomed or panned since.
     CanvasChoices choices() const;
     double wider() const;       // The units of its board are so much wider than usual.
     diagram::Room room() const; // What it shows was laid out for this room.
@@ -77,9 +72,10 @@ public:
 
     // Returns what is in sight, without the line of workers below a board.
     QRectF roomForBoard() const;
-    void pan(QPoint by); // The picture moves by so many pixels.
+    void pan(QPoint by) { zoom_->pan(by); } // The picture moves by so many pixels.
+    void panTo(QPointF centre) { pan(viewport()->rect().center() - mapFromScene(centre)); }
     // Pans as little as it takes to see a box of the scene, unless it is in sight.
-    void reveal(const QRectF& box);
+    void reveal(const QRectF& box) { zoom_->reveal(box); }
     // The picture has these options until a frame brings others, or until endPreview().
     void preview(diagram::LayoutOptions options);
     void endPreview();
@@ -109,10 +105,10 @@ public:
     void fillMenu(QMenu& menu, const Part& part);
 
     // The next click on the canvas places that item, as a drop would; empty = none does.
-    void arm(const maqueta::views::DragItem& item);
+    void arm(const DragItem& item) { drops_->arm(item); }
     // Puts a new object on the board without a pointer. Returns false for any other item, and on
     // any other subject.
-    bool use(const DragItem& item);
+    bool use(const DragItem& item) { return drops_->use(item); }
     // What an act would start at this moment, as the label of a drag says it; empty = nothing new.
     void setForkNote(const QString& note) { forkNote_ = note; }
     const QString& forkNote() const { return forkNote_; }
@@ -124,28 +120,30 @@ public:
     void setAffected(const QVector<Part>& parts);
     // Draws the line of a cut, between ramps, to be moved, turned and applied or left.
     void beginCut(const QStringList& oneSide = {});
-    bool cutting() const;
+    bool cutting() const { return cuts_->active(); }
     // Of the selected machines, two at least.
-    void align(Alignment how);
+    void align(Alignment how) { cards_->align(how); }
     // By a label: `label` is its key, one of labelKeys().
-    CardMoves placesOf(Arrangement how, const QString& label = {}) const;
+    CardMoves placesOf(Arrangement how, const QString& label = {}) const {
+        return cards_->placesOf(how, label);
+    }
     QStringList labelKeys() const;
 
     // For tests: whatever is drawn from now on is also told there.
     void recordWords(std::vector<Written>* into, std::vector<PaintedShape>* shapes = nullptr);
 
 public Q_SLOTS:
-    void fit();
-    void refit(); // Fits, unless somebody has zoomed or panned.
-    void actualSize();
-    void zoomBy(double factor);
+    void fit() { zoom_->fit(); }
+    void refit() { zoom_->refit(); } // Fits, unless somebody has zoomed or panned.
+    void actualSize() { zoom_->zoomTo(viewport()->rect().center(), 1); }
+    void zoomBy(double factor) { zoom_->zoomTo(viewport()->rect().center(), zoom() * factor); }
     void selectAll();
     // These concern the board of an application.
-    void showProblem(int step); // 1 shows the next one, and -1 the one before.
-    void tidyUp();
+    void showProblem(int step) { remedies_->showProblem(step); } // 1 = next, -1 = previous
+    void tidyUp() { edits_->tidyUp(); }
     // An edit is about to be made elsewhere, and must not move the units that are there.
-    void settlePlaces();
-    void showAnswer(const maqueta::views::EditAnswer& answer);
+    void settlePlaces() { edits_->settle(); }
+    void showAnswer(const maqueta::views::EditAnswer& answer) { edits_->answer(answer); }
 
 Q_SIGNALS:
     void selectionChanged(const QVector<maqueta::views::Part>& parts);
@@ -183,7 +181,7 @@ protected:
     void mousePressEvent(QMouseEvent* event) override;
     void mouseMoveEvent(QMouseEvent* event) override;
     void mouseReleaseEvent(QMouseEvent* event) override;
-    void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override { mousePressEvent(event); }
     void contextMenuEvent(QContextMenuEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void showEvent(QShowEvent* event) override;
@@ -203,7 +201,7 @@ private:
     void showFrame(bool paintsAll = true);
     std::shared_ptr<const diagram::LayoutOptions> shownOptions();
     void followExtent();
-    void seenChanged(); // another part of the picture is in view
+    void letToolsFollow();
     void hover(const Part& part);
     CanvasTool* busyTool() const;
     void cancelTools(const CanvasTool* except = nullptr);
@@ -225,7 +223,6 @@ private:
     std::shared_ptr<const diagram::LayoutOptions> ofSubject_;
     bool outgrown_ = false; // The picture has changed its extent since it was fitted.
     QVector<Part> lit_;
-    Minimap* minimap_ = nullptr;
     ShownDrawing* shown_ = nullptr;
     QVector<CanvasTool*> tools_; // They are in the order in which they are asked.
     BoardEdits* edits_ = nullptr;

@@ -53,7 +53,7 @@ void FigureCanvas::fitPaper() {
     zoomBy(std::min(
                {largest, room.width() / paper_.box.width(), room.height() / paper_.box.height()}) /
            zoom());
-    pan(viewport()->rect().center() - mapFromScene(paper_.box.center()));
+    panTo(paper_.box.center());
     fittedZoom_ = zoom();
 }
 

@@ -3,6 +3,7 @@
 #include "diagram/application/board.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/controls/minimap.h"
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/tools/list_scroller.h"
@@ -33,7 +34,9 @@ QPointF shiftInto(const QRectF& room, const QRectF& box) {
 ZoomTool::ZoomTool(CanvasView& canvas, const BoardEdits& edits)
     : CanvasTool(canvas)
     , edits_(edits)
-    , list_(new ListScroller(canvas, [this] { view().seenChanged(); })) {
+    , list_(new ListScroller(canvas, [this] { seenChanged(); }))
+    , minimap_(new Minimap(scene(), canvas.viewport())) {
+    connect(minimap_, &Minimap::wanted, &canvas, &CanvasView::panTo);
     connect(&canvas, &CanvasView::selectionChanged, list_, &ListScroller::follow);
     connect(&scene(), &CanvasScene::boardFitted, &canvas, &CanvasView::refit);
 }
@@ -44,7 +47,26 @@ void ZoomTool::show(double scale, const QRectF& seen) {
     Look look = scene().look();
     look.scale = scale;
     scene().setLook(look);
-    view().seenChanged();
+    seenChanged();
+}
+
+void ZoomTool::moveTo(const QRectF& seen) {
+    view().setSceneRect(seen);
+    seenChanged();
+}
+
+void ZoomTool::seenChanged() {
+    scene().setSeen(view().seen());
+    minimap_->setSeen(view().seen());
+    view().letToolsFollow();
+}
+
+QRectF ZoomTool::roomInScene() const {
+    return {view().sceneRect().topLeft(), QSizeF(view().viewport()->size()) / view().zoom()};
+}
+
+void ZoomTool::refit() {
+    if (fitted_) fit();
 }
 
 void ZoomTool::fit() {
@@ -80,8 +102,7 @@ void ZoomTool::zoomTo(QPoint at, double scale) {
 
 void ZoomTool::pan(QPoint by) {
     fitted_ = false;
-    view().setSceneRect(view().sceneRect().translated(QPointF(-by) / view().zoom()));
-    view().seenChanged();
+    moveTo(view().sceneRect().translated(QPointF(-by) / view().zoom()));
 }
 
 void ZoomTool::reveal(const QRectF& box) {
@@ -99,7 +120,7 @@ void ZoomTool::reveal(const QRectF& box) {
 
 // A board holds still while all of it is seen, unless it can be zoomed back in.
 void ZoomTool::followExtent() {
-    if (!fitted_ || (!edits_.arriving() && keepBoardInSight())) return view().seenChanged();
+    if (!fitted_ || (!edits_.arriving() && keepBoardInSight())) return seenChanged();
 
     const double top = view().sceneRect().top();
     fit();
@@ -113,7 +134,7 @@ bool ZoomTool::isOnlyTooHigh() const {
 
 // The picture still follows its room.
 void ZoomTool::scrollTo(double top) {
-    QRectF seen(view().sceneRect().topLeft(), QSizeF(view().viewport()->size()) / view().zoom());
+    QRectF seen = roomInScene();
     const QRectF all = scene().extent();
     seen.moveTop(std::max(all.top(), std::min(top, all.bottom() - seen.height())));
     show(view().zoom(), seen);
@@ -124,9 +145,7 @@ void ZoomTool::followResize() {
     const QSize window = view().window()->size();
     const bool byPanel = std::exchange(windowSize_, window) == window;
     if (fitted_ && !(byPanel && edits_.building())) return fit();
-    view().setSceneRect(
-        {view().sceneRect().topLeft(), QSizeF(view().viewport()->size()) / view().zoom()});
-    view().seenChanged();
+    moveTo(roomInScene());
     if (fitted_ && !keepBoardInSight()) fit();
 }
 
@@ -148,9 +167,7 @@ bool ZoomTool::keepBoardInSight() {
     const QRectF all = toQt(scene().layout().bounds);
     if (all.width() > room.width() || all.height() > room.height()) return false;
     const double air = std::min(14 / view().zoom(), (room.width() - all.width()) / 2);
-    view().setSceneRect(
-        view().sceneRect().translated(-shiftInto(room, all.adjusted(-air, 0, air, 0))));
-    view().seenChanged();
+    moveTo(view().sceneRect().translated(-shiftInto(room, all.adjusted(-air, 0, air, 0))));
     return true;
 }
 
@@ -247,7 +264,7 @@ void ZoomTool::revealPart(const Part& part) {
         layout.fleet->pools[layout.fleet->poolOf[std::size_t(tile - layout.workers.data())]];
     if (showsBars(pool, view().zoom())) {
         view().zoomBy(2 * diagram::smallestTile / box.width() / view().zoom());
-        view().pan(view().viewport()->rect().center() - view().mapFromScene(box.center()));
+        view().panTo(box.center());
     }
     reveal(box);
 }

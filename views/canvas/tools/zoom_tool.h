@@ -15,6 +15,7 @@ namespace maqueta::views {
 
 class BoardEdits;
 class ListScroller;
+class Minimap;
 
 class ZoomTool final : public CanvasTool {
 public:
@@ -22,6 +23,7 @@ public:
 
     bool fitted() const { return fitted_; }
     void fit();
+    void refit();
     // Zooms around the point `at` of the viewport.
     void zoomTo(QPoint at, double scale);
     void pan(QPoint by);
@@ -38,6 +40,10 @@ protected:
 
 private:
     void show(double scale, const QRectF& seen);
+    void moveTo(const QRectF& seen);
+    void seenChanged(); // Another part of the picture is in view.
+    // Returns what the viewport shows at this scale, if its top left corner stays.
+    QRectF roomInScene() const;
     // Scrolls as little as needed to show the board. Returns false if scrolling is not enough.
     bool keepBoardInSight();
     QSizeF shareOfRoom() const; // The unfolded board's size divided by the viewport's.
@@ -50,6 +56,7 @@ private:
 
     const BoardEdits& edits_;
     ListScroller* list_;
+    Minimap* minimap_;
     bool fitted_ = true;
     QSizeF fittedShare_; // shareOfRoom() at the last fit.
     QSize windowSize_;
