@@ -6,11 +6,13 @@
 #include "views/canvas/control_plane/band_items.h"
 #include "views/canvas/controls/invisible_button.h"
 #include "views/canvas/legend/signs_seen.h"
+#include "views/chrome/chrome.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
 #include <QAbstractButton>
+#include <QMouseEvent>
 
 namespace maqueta::views {
 namespace {
@@ -80,6 +82,7 @@ PictureButtons::PictureButtons(CanvasView& canvas) : CanvasTool(canvas), lastInT
     fit_ = newButton("fitButton");
     connect(fit_, &QAbstractButton::clicked, &canvas, &CanvasView::fit);
     retranslate();
+    onLanguageChange(canvas.viewport(), [this] { retranslate(); });
 }
 
 void PictureButtons::retranslate() {
@@ -107,11 +110,6 @@ void PictureButtons::setLegendShown(bool shown) {
 
 bool PictureButtons::legendShown() const {
     return legend_->isChecked();
-}
-
-bool PictureButtons::eventFilter(QObject*, QEvent* event) {
-    if (event->type() == QEvent::LanguageChange) retranslate();
-    return false;
 }
 
 // What the legend covers cannot be clicked.
@@ -162,10 +160,6 @@ void PictureButtons::placeScales() {
                     name.arg(QString::fromStdString(card.workload.name)));
         scales_.at(i)->setToolTip(tr("Changes the desired number of pods"));
     }
-}
-
-QRect PictureButtons::inView(const diagram::Box& box) const {
-    return box.empty() ? QRect() : view().viewportTransform().mapRect(toQt(box)).toRect();
 }
 
 void PictureButtons::placeSnapshotButtons() {

@@ -11,8 +11,6 @@
 
 #include <QRectF>
 
-#include <array>
-
 class QAbstractButton;
 
 namespace maqueta::views {
@@ -45,9 +43,6 @@ Q_SIGNALS:
     void scaleWanted(const maqueta::views::Part& workload, int by);
     void restoreWanted(quint32 number, QPoint globalPosition);
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
     QAbstractButton* newButton(const char* name);
     void retranslate();
@@ -58,7 +53,6 @@ private:
     Look lookOfCorner() const;
     void placeScales();
     void placeSnapshotButtons();
-    QRect inView(const diagram::Box& box) const;
     QRect outlined() const;
     void drawAddCard(Drawing& d) const;
     void drawLegend(Drawing& d) const;

@@ -23,9 +23,7 @@ constexpr qsizetype longestBoxName = 80;
 } // namespace
 
 std::vector<diagram::Unit> BoxCommands::chosen() const {
-    const QVector<Part> parts = view().selection().contains(view().current())
-                                    ? view().selection()
-                                    : QList{view().current()};
+    const QVector<Part> parts = selectionOr(view().current());
     std::vector<diagram::Unit> boxes = scene().board()->units;
     std::erase_if(boxes, [&](const diagram::Unit& box) {
         const auto means = [&](const Part& part) {

@@ -63,8 +63,7 @@ std::optional<diagram::PlacedNote> NoteTool::placed(const Part& part) const {
 
 // Only an arrow can hold on to a text.
 diagram::Things NoteTool::thingsFor(diagram::Note::Kind kind) const {
-    diagram::Things things =
-        diagram::thingsOf(scene().picture(), scene().layout(), scene().frame().options().notes);
+    diagram::Things things = diagram::thingsOf(scene().picture(), scene().layout(), notes());
     std::erase(things.others, scene().layout().legend); // It gives way to notes.
     for (const diagram::PlacedNote& note : scene().placedNotes()) {
         if (kind == diagram::Note::Kind::Arrow && note.note.kind == diagram::Note::Kind::Text)
@@ -102,7 +101,7 @@ diagram::Note NoteTool::newNote(diagram::Note::Kind kind, const QVector<Part>& a
         if (thing) names.push_back(thing->name);
     }
     std::uint32_t id = 1;
-    while (std::ranges::find(notes(), id, &diagram::Note::id) != notes().end()) ++id;
+    while (std::ranges::contains(notes(), id, &diagram::Note::id)) ++id;
     return diagram::holdNewNote({.id = id, .kind = kind, .subject = view().subject()}, names, at,
                                 things);
 }
@@ -138,7 +137,7 @@ void NoteTool::begin(const diagram::Note& note) {
 // --- the pointer
 
 bool NoteTool::press(const QMouseEvent& event) {
-    if (field_) finishTyping();
+    finishTyping();
     const QPoint at = event.pos();
     const auto grip = gripAt(at);
     const Part part = grip ? view().selection().value(0) : view().partAt(at);
@@ -217,8 +216,7 @@ void NoteTool::fillMenu(QMenu& menu, const Part& part) {
         menu.addAction(tr("Delete"), this, [this, part] { remove({part}); });
         return;
     }
-    const QVector<Part> about =
-        view().selection().contains(part) ? view().selection() : QVector<Part>{part};
+    const QVector<Part> about = selectionOr(part);
     const QPoint pointer = view().viewport()->mapFromGlobal(QCursor::pos());
     const QRect room = view().viewport()->rect();
     const diagram::Point at = scenePoint(room.contains(pointer) ? pointer : room.center());
@@ -242,10 +240,7 @@ bool NoteTool::key(const QKeyEvent& event) {
     case Qt::Key_Return:
     case Qt::Key_Enter:
     case Qt::Key_F2: type({note->note, note}); return true;
-    case Qt::Key_Delete:
-        remove(view().selection().contains(view().current()) ? view().selection()
-                                                             : QVector<Part>{view().current()});
-        return true;
+    case Qt::Key_Delete: remove(selectionOr(view().current())); return true;
     default: return nudge(*note, event);
     }
 }
@@ -312,7 +307,7 @@ void NoteTool::follow() {
     const std::size_t rows =
         diagram::wrapText(withCaret, {.width = room, .px = px, .splitsWords = true}).size();
     typed.text.assign(rows, '\n');
-    if (std::ranges::find(notes(), typed) == notes().end()) show(withNote(notes(), typed));
+    if (!std::ranges::contains(notes(), typed)) show(withNote(notes(), typed));
     const auto note = placed(notePart(typed.id));
     if (!note) return;
     QRectF sheet = toQt(note->sheet); // A small picture gives it one line, and the field needs all.

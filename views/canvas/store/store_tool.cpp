@@ -50,10 +50,6 @@ const diagram::StoreLayout* StoreTool::openStore() const {
     return scene().layout().as<diagram::StoreLayout>();
 }
 
-QRect StoreTool::inView(const diagram::Box& box) const {
-    return view().viewportTransform().mapRect(toQt(box)).toRect();
-}
-
 bool StoreTool::isOnClosedBand(QPoint at) const {
     const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>();
     if (!plane || !inView(plane->records.box).contains(at)) return false;
@@ -215,9 +211,8 @@ void StoreTool::follow() {
     // Another list begins at its top, and the next restore is shown again.
     if (std::exchange(showedRestore_, store->showsRestore) != store->showsRestore)
         scroll_->setValue(0);
-    const bool tellsOfRestore =
-        std::ranges::count(store->handles, diagram::StoreHandle::Kind::LogsOrRestore,
-                           &diagram::StoreHandle::kind) > 0;
+    const bool tellsOfRestore = std::ranges::contains(
+        store->handles, diagram::StoreHandle::Kind::LogsOrRestore, &diagram::StoreHandle::kind);
     if (!tellsOfRestore && std::exchange(query_.prefersLogs, false)) Q_EMIT queryChanged();
 }
 

@@ -39,7 +39,6 @@ protected:
 private:
     const diagram::StoreLayout* openStore() const; // Null while another view is shown.
     bool isOnClosedBand(QPoint at) const;
-    QRect inView(const diagram::Box& box) const;
     void ask(cluster::StoreQuery query);
     void select(const std::string& key);
     void selectNeighbour(int by);

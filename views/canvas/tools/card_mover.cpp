@@ -36,10 +36,8 @@ CardMover::Cards CardMover::movable(const Part& part) const {
     Cards cards;
     if (!scene().layout().as<diagram::ControlPlaneLayout>())
         return cards; // they stand in their rows
-    QVector<Part> parts = view().selection();
     const Part own = machinePart(part.machine);
-    if (!own.machine.isEmpty() && !parts.contains(own)) parts = {own};
-    for (const Part& card : parts) {
+    for (const Part& card : own.machine.isEmpty() ? view().selection() : selectionOr(own)) {
         const QRectF box = view().boxOf(card);
         if (card.kind == Part::Kind::Machine && box.height() > smallestCard &&
             !tileOf(scene(), card))
@@ -51,8 +49,7 @@ CardMover::Cards CardMover::movable(const Part& part) const {
 QVector<QRectF> CardMover::cardsBut(const Cards& moving) const {
     QVector<QRectF> others;
     for (const Part& part : view().parts()) {
-        const bool moves = std::ranges::any_of(
-            moving, [&](const auto& card) { return card.first == part.machine; });
+        const bool moves = std::ranges::contains(moving, part.machine, &Cards::value_type::first);
         const QRectF box = view().boxOf(part);
         if (part.kind == Part::Kind::Machine && !moves && box.height() > smallestCard)
             others.append(box);
@@ -143,9 +140,8 @@ CardMoves CardMover::placesOf(Arrangement how, const QString& label) const {
 
 void CardMover::drawScene(Drawing& d) const {
     if (!busy()) return;
-    for (const QLineF& guide : guides_) {
+    for (const QLineF& guide : guides_)
         d.stroke(polyline({guide.p1(), guide.p2()}), d(Tone::Leader), 1.2, {6, 4});
-    }
 }
 
 } // namespace maqueta::views

@@ -51,8 +51,7 @@ AimingTool::Target AimingTool::targetAt(QPoint at) const {
     const diagram::Element* meant = ends.front();
     for (const diagram::Element* end : ends) {
         if (end->form == diagram::Element::Form::Fence) continue;
-        if (std::ranges::any_of(glowing_, [&](const Target& glows) { return glows.id == end->id; }))
-            return {end->id, toQt(end->box)};
+        if (std::ranges::contains(glowing_, end->id, &Target::id)) return {end->id, toQt(end->box)};
         if (meant->form == diagram::Element::Form::Line) meant = end;
     }
     return {meant->id, toQt(meant->box)};
@@ -120,9 +119,10 @@ void AimingTool::drawScene(Drawing& d) const {
               pixels(2.5));
 }
 
-void AimingTool::drawLabel(Drawing& d, const WireLabel& label, const QRectF& spared) const {
-    drawWireLabel(d, label, view().mapFromScene(target_.box).boundingRect(),
-                  view().viewport()->rect(), view().viewportTransform().mapRect(spared));
+void AimingTool::drawLabel(Drawing& d, const WireLabel& label, const QRectF& beside,
+                           const QRectF& spared) const {
+    drawWireLabel(d, label, view().mapFromScene(beside).boundingRect(), view().viewport()->rect(),
+                  view().viewportTransform().mapRect(spared));
 }
 
 } // namespace maqueta::views

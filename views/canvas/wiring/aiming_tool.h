@@ -38,7 +38,9 @@ protected:
     void beginAiming(QPointF near);
     void aimAt(const Target& target, Qt::KeyboardModifiers held);
     application::Wire finishAiming();
-    void drawLabel(Drawing& d, const WireLabel& label, const QRectF& spared = {}) const;
+    // Both boxes are in scene units.
+    void drawLabel(Drawing& d, const WireLabel& label, const QRectF& beside,
+                   const QRectF& spared = {}) const;
 
     // Converts pixels to scene units.
     double pixels(double count) const;

@@ -6,12 +6,11 @@
 #include "views/style/drawing.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace maqueta::views {
 namespace {
-
-using ElementForm = diagram::Element::Form;
 
 // The layout pushes apart what is closer. Both grow with the words of a board that is zoomed out.
 constexpr QMarginsF aroundUnits{9, 9, 9, 9};
@@ -29,11 +28,11 @@ const application::ObjectId& endIdOf(const diagram::Board& board, const diagram:
 }
 
 bool isWireEnd(const diagram::Board& board, const diagram::Element& element) {
-    for (const ElementForm other : {ElementForm::Frame, ElementForm::Dangling, ElementForm::Button,
-                                    ElementForm::Pod, ElementForm::Remark})
-        if (element.form == other) return false;
-    if (board.isFigure) return !element.folded && element.unit && !endIdOf(board, element).empty();
-    return board.graph && !element.folded && board.graph->find(element.id);
+    using enum diagram::Element::Form;
+    constexpr std::array others{Frame, Dangling, Button, Pod, Remark};
+    if (element.folded || std::ranges::contains(others, element.form)) return false;
+    if (board.isFigure) return element.unit && !endIdOf(board, element).empty();
+    return board.graph && board.graph->find(element.id);
 }
 
 std::vector<const diagram::Element*> wireEndsAt(const diagram::Board& board, QPointF at,

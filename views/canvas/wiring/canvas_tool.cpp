@@ -1,6 +1,7 @@
 #include "views/canvas/wiring/canvas_tool.h"
 
 #include "views/canvas/canvas_view.h"
+#include "views/style/drawing.h"
 
 #include <QApplication>
 #include <QMouseEvent>
@@ -28,6 +29,14 @@ bool CanvasTool::isPressed() const {
 bool CanvasTool::isDrag(const QMouseEvent& event) const {
     return (event.buttons() | event.button()) & Qt::LeftButton &&
            (event.pos() - pressedAt()).manhattanLength() >= QApplication::startDragDistance();
+}
+
+QRect CanvasTool::inView(const diagram::Box& box) const {
+    return box.empty() ? QRect() : view_.viewportTransform().mapRect(toQt(box)).toRect();
+}
+
+QVector<Part> CanvasTool::selectionOr(const Part& part) const {
+    return view_.selection().contains(part) ? view_.selection() : QVector<Part>{part};
 }
 
 void CanvasTool::cancelOthers() const {

@@ -4,10 +4,11 @@
 // events of the canvas and its viewport go to eventFilter().
 #pragma once
 
+#include "diagram/layout/geometry.h"
 #include "views/canvas/part.h"
 
 #include <QObject>
-#include <QPoint>
+#include <QRect>
 
 #include <optional>
 
@@ -58,6 +59,11 @@ protected:
     bool isPressed() const;
     // Returns whether the pointer has gone too far from pressedAt() for a click.
     bool isDrag(const QMouseEvent& event) const;
+    // Converts a box of the scene to pixels of the viewport. An empty box becomes a null one.
+    QRect inView(const diagram::Box& box) const;
+    // Returns what a command on the part is for: the selection if it holds the part, or else the
+    // part alone.
+    QVector<Part> selectionOr(const Part& part) const;
     void cancelOthers() const;
     void raise(); // This tool is asked first from now on.
 

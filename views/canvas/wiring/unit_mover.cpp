@@ -5,7 +5,6 @@
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/wiring/board_editor.h"
 #include "views/canvas/wiring/moved_places.h"
-#include "views/canvas/wiring/wire_label.h"
 #include "views/style/announce.h"
 #include "views/style/texts.h"
 
@@ -45,9 +44,8 @@ std::set<std::string> UnitMover::unitsOf(const Part& part) const {
 }
 
 std::set<std::string> UnitMover::selectedUnits() const {
-    std::set<std::string> keys = unitsOf(view().current());
-    if (view().selection().contains(view().current()))
-        for (const Part& part : view().selection()) keys.merge(unitsOf(part));
+    std::set<std::string> keys;
+    for (const Part& part : selectionOr(view().current())) keys.merge(unitsOf(part));
     return keys;
 }
 
@@ -219,12 +217,11 @@ void UnitMover::drawScene(Drawing& d) const {
 }
 
 void UnitMover::drawView(Drawing& d) const {
-    if (wires()) return drawLabel(d, label_);
+    if (wires()) return drawLabel(d, label_, target_.box);
     if (!busy() || obstacle_ == Obstacle::None) return;
     QRectF all;
     for (const QRectF& box : boxes()) all |= box.translated(inScene(shift_));
-    drawWireLabel(d, {.says = obstacleText(obstacle_)}, view().mapFromScene(all).boundingRect(),
-                  view().viewport()->rect());
+    drawLabel(d, {.says = obstacleText(obstacle_)}, all);
 }
 
 } // namespace maqueta::views

@@ -25,6 +25,6 @@ WireLabel labelOfWire(const application::Wire& wire);
 // Draws the label next to `beside` and within `view`, covering as little of `beside` and `spared`
 // as possible. All three are in pixels of the viewport.
 void drawWireLabel(Drawing& d, const WireLabel& label, const QRectF& beside, const QRectF& view,
-                   const QRectF& spared = {});
+                   const QRectF& spared);
 
 } // namespace maqueta::views

@@ -325,7 +325,7 @@ void WireTool::drawView(Drawing& d) const {
         label.keys = decltype(label.keys){{DropText::tr("Tab"), DropText::tr("next")},
                                           {DropText::tr("Enter"), DropText::tr("apply")}} +
                      label.keys;
-    drawLabel(d, label, view().boxOf(partOf(from_)));
+    drawLabel(d, label, target_.box, view().boxOf(partOf(from_)));
 }
 
 void WireTool::drawScene(Drawing& d) const {
