@@ -127,7 +127,7 @@ std::map<std::string, diagram::Point> arranged(Arrangement how, const std::strin
                                         : diagram::groupOf(picture.machines[card.machine], label)]
             .push_back(card.machine);
     const diagram::Box cell = now.workers.front().box;
-    double top = now.workers.front().box.y;
+    double top = cell.y;
     for (const diagram::WorkerCard& card : now.workers) top = std::min(top, card.box.y);
     // Zones and labels are areas with their names above the cards.
     top = std::max(top, now.highway.bottom() + (how == Arrangement::Grid ? 1 : 3) * gridStep);

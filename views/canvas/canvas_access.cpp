@@ -3,7 +3,6 @@
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/canvas_view.h"
 #include "views/canvas/words.h"
-#include "views/style/texts.h"
 
 #include <QAbstractButton>
 #include <QAccessibleWidget>

@@ -1,5 +1,6 @@
 #include "views/canvas/differences.h"
 
+#include "views/canvas/items/item.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
@@ -18,8 +19,7 @@ auto comparedFactsOf(const MachinePicture& m) {
 }
 
 std::string machineOf(const Picture& picture, const PodPicture& pod) {
-    return pod.machine < 0 ? std::string()
-                           : picture.machines[static_cast<std::size_t>(pod.machine)].spec.name;
+    return pod.machine < 0 ? std::string() : picture.machineAt(pod.machine)->spec.name;
 }
 
 // The machine where etcd's leader lives; empty = there is none.
@@ -33,20 +33,14 @@ void machines(const Picture& here, const Picture& there, QVector<Part>& out) {
     for (const MachinePicture& m : here.machines) {
         const MachinePicture* other = there.machine(m.spec.name);
         if (other && comparedFactsOf(*other) == comparedFactsOf(m)) continue;
-        Part part{.kind = Part::Kind::Machine};
-        part.machine = toQString(m.spec.name);
-        out.push_back(part);
+        out.push_back(machinePart(m.spec.name));
     }
 }
 
 void leaders(const Picture& here, const Picture& there, QVector<Part>& out) {
     const auto differs = [&](const std::string& mine, const std::string& theirs,
                              cluster::ProcessKind kind) {
-        if (mine.empty() || mine == theirs) return;
-        Part part{.kind = Part::Kind::Process};
-        part.machine = toQString(mine);
-        part.process = kind;
-        out.push_back(part);
+        if (!mine.empty() && mine != theirs) out.push_back(processPart(kind, toQString(mine)));
     };
     differs(leaderOf(here), leaderOf(there), cluster::ProcessKind::Etcd);
     differs(here.schedulerHolder, there.schedulerHolder, cluster::ProcessKind::Scheduler);
@@ -109,11 +103,8 @@ void paintDifferences(Drawing& d, const QVector<Part>& parts,
                                                               : 0;
         const QRectF box = boxOf(part).adjusted(-air, -air, air, air);
         if (box.width() < 10) continue;
-        QPainterPath frame;
-        if (part.kind == Part::Kind::Machine)
-            frame = brackets(box);
-        else
-            frame.addRoundedRect(box, 7, 7);
+        const QPainterPath frame =
+            part.kind == Part::Kind::Machine ? brackets(box) : roundedOutline(box, 7);
         d.stroke(frame, d(Tone::Ink), 1.8, {3, 2});
         // Pods stand close to one another: their frames say enough. A chip's right corner has its
         // crown or key.

@@ -11,8 +11,7 @@ namespace {
 constexpr double podStep = 48;
 
 void dashed(Drawing& d, const QRectF& box, double corner) {
-    QPainterPath path;
-    path.addRoundedRect(box, corner, corner);
+    const QPainterPath path = roundedOutline(box, corner);
     d.fill(path, d.look()(Tone::Leader, 0.10));
     d.stroke(path, d(Tone::Leader), d.look().stroke(2), {6, 4});
 }
@@ -134,9 +133,7 @@ void drawAffected(Drawing& d, const CanvasScene& scene) {
         }
 
         const double corner = part.kind == Part::Kind::Machine ? 12 : 3;
-        QPainterPath outline;
-        outline.addRoundedRect(box, corner, corner);
-        d.stroke(outline, d(Tone::Leader), d.look().stroke(2.6));
+        d.stroke(roundedOutline(box, corner), d(Tone::Leader), d.look().stroke(2.6));
     }
 }
 

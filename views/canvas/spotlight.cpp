@@ -2,7 +2,7 @@
 
 #include "diagram/motion/arrow.h"
 #include "story/workload_pods.h"
-#include "views/canvas/words.h"
+#include "views/style/texts.h"
 
 namespace maqueta::views {
 namespace {

@@ -33,13 +33,13 @@ Minimap::Minimap(const CanvasScene& scene, QWidget* parent) : QWidget(parent), s
     resize(wholeSize);
     setCursor(Qt::PointingHandCursor);
     hide();
-    retranslate();
-    onLanguageChange(this, [this] { retranslate(); });
-}
 
-void Minimap::retranslate() {
-    setToolTip(tr("Click to look there; Ctrl+0 shows everything"));
-    setAccessibleName(tr("Map of the diagram"));
+    const auto retranslate = [this] {
+        setToolTip(tr("Click to look there; Ctrl+0 shows everything"));
+        setAccessibleName(tr("Map of the diagram"));
+    };
+    retranslate();
+    onLanguageChange(this, retranslate);
 }
 
 void Minimap::setSeen(const QRectF& seen) {
@@ -82,26 +82,26 @@ void Minimap::paintEvent(QPaintEvent*) {
     if (scene_.empty()) return;
     const QTransform map = toMap();
     const diagram::Layout& layout = scene_.layout();
+    const auto plain = [&](const diagram::Box& box) {
+        d.box(map.mapRect(toQt(box)), 1.5, d(Tone::Canvas), d(Tone::Border), 0.8);
+    };
     if (const diagram::Board* board = scene_.board())
-        for (const diagram::Unit& unit : board->units)
-            d.box(map.mapRect(toQt(unit.box)), 1.5, d(Tone::Canvas), d(Tone::Border), 0.8);
+        for (const diagram::Unit& unit : board->units) plain(unit.box);
     else if (!layout.fleetAlone())
         d.box(map.mapRect(toQt(layout.highway)), 3, d(Tone::Road), d(Tone::RoadLine), 0.8);
     const auto card = [&](std::uint32_t machine, const diagram::Box& box) {
         const cluster::MachinePicture& m = scene_.picture().machines[machine];
         const bool bad = !m.on || (m.registered && !m.ready);
-        d.box(map.mapRect(toQt(box)), 1.5, d(bad ? Tone::DarkMachine : Tone::Canvas),
-              d(bad ? Tone::NotReady : Tone::Border), bad ? 1.4 : 0.8);
+        if (!bad) return plain(box);
+        d.box(map.mapRect(toQt(box)), 1.5, d(Tone::DarkMachine), d(Tone::NotReady), 1.4);
     };
     for (const auto& c : layout.controlPlanes()) card(c.machine, c.box);
     constexpr std::size_t mostTiles = 500; // More would be smaller than a pixel here.
     if (layout.fleet && layout.workers.size() > mostTiles)
-        for (const diagram::FleetZone& zone : layout.fleet->zones)
-            d.box(map.mapRect(toQt(zone.box)), 1.5, d(Tone::Canvas), d(Tone::Border), 0.8);
+        for (const diagram::FleetZone& zone : layout.fleet->zones) plain(zone.box);
     else
         for (const auto& c : layout.workers) card(c.machine, c.box);
-    for (const diagram::Box& box : zonesAndRecordsOfGrid(layout))
-        d.box(map.mapRect(toQt(box)), 1.5, d(Tone::Canvas), d(Tone::Border), 0.8);
+    for (const diagram::Box& box : zonesAndRecordsOfGrid(layout)) plain(box);
     d.box(map.mapRect(seen_) & QRectF(rect()).adjusted(1, 1, -1, -1), 2, look(Tone::Leader, 0.10),
           d(Tone::Leader), 1.8);
 }
@@ -111,7 +111,7 @@ void Minimap::mousePressEvent(QMouseEvent* event) {
 }
 
 void Minimap::mouseMoveEvent(QMouseEvent* event) {
-    if (event->buttons() & Qt::LeftButton) Q_EMIT wanted(toMap().inverted().map(event->position()));
+    if (event->buttons() & Qt::LeftButton) mousePressEvent(event);
 }
 
 } // namespace maqueta::views

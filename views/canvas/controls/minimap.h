@@ -25,7 +25,6 @@ protected:
     void mouseMoveEvent(QMouseEvent* event) override;
 
 private:
-    void retranslate();
     QTransform toMap() const;
 
     const CanvasScene& scene_;

@@ -2,6 +2,7 @@
 
 #include "document/document.h"
 #include "machines/etcd/snapshot_bytes.h"
+#include "views/style/texts.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -94,8 +95,7 @@ DragItem itemNamed(const QString& name) {
     if (what == "snapshot") return ShelvedSnapshot{which.toUInt()};
     if (what != "fault") return {};
     for (const cluster::FaultInfo& info : cluster::allFaults())
-        if (which == QString::fromUtf8(info.name.data(), qsizetype(info.name.size())))
-            return NewFault{info.kind};
+        if (which == toQString(info.name)) return NewFault{info.kind};
     return {};
 }
 

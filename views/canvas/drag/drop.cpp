@@ -27,10 +27,6 @@ bool isBare(const Part& target, const cluster::Picture& picture) {
     return machine && !machine->exists;
 }
 
-DropVerdict bare(const Part& target) {
-    return {false, DropText::tr("%1 is a Node object without a machine").arg(target.machine)};
-}
-
 const cluster::ProcessPicture* processOn(const QString& machine, cluster::ProcessKind kind,
                                          const cluster::Picture& picture) {
     const std::string name = machine.toStdString();
@@ -42,12 +38,15 @@ const cluster::ProcessPicture* processOn(const QString& machine, cluster::Proces
     return found;
 }
 
+QString notRunningText(cluster::ProcessKind kind, const Part& target) {
+    return DropText::tr("%1 does not run on %2").arg(processName(kind), target.machine);
+}
+
 // Why a hand finds nothing to do with the process that it is laid on; empty = it runs.
 QString stopped(const Part& target, const cluster::Picture& picture) {
     if (target.kind != Part::Kind::Process) return {};
     const auto* process = processOn(target.machine, target.process, picture);
-    if (process && process->running) return {};
-    return DropText::tr("%1 does not run on %2").arg(processName(target.process), target.machine);
+    return process && process->running ? QString() : notRunningText(target.process, target);
 }
 
 // Its disk is empty, so there is no log to damage.
@@ -144,8 +143,7 @@ DropVerdict fault(cluster::FaultKind kind, const Part& target, const cluster::Pi
             false,
             info.needs == cluster::ProcessKind::Etcd
                 ? DropText::tr("It is etcd's disk that matters: drop it on a machine with a member")
-                : DropText::tr("%1 does not run on %2")
-                      .arg(processName(*info.needs), target.machine)};
+                : notRunningText(*info.needs, target)};
     QString says = sentenceText(cluster::sentenceOf(cluster::Fault{.kind = info.kind,
                                                                    .machine = machine->spec.name,
                                                                    .process = target.process,
@@ -207,10 +205,7 @@ DropVerdict movedCrown(const Part& target, const cluster::Picture& picture) {
                              : nullptr;
     if (!member) return {false, DropText::tr("Drop the crown on another member of etcd")};
     if (member->leads) return {false, DropText::tr("%1 leads already").arg(target.machine)};
-    if (!member->running)
-        return {
-            false,
-            DropText::tr("%1 does not run on %2").arg(processName(member->kind), target.machine)};
+    if (!member->running) return {false, notRunningText(member->kind, target)};
     return {true, DropText::tr("Make %1 the leader of etcd").arg(target.machine)};
 }
 
@@ -293,7 +288,8 @@ DropVerdict judgeDrop(const DragItem& item, const Part& target, const cluster::P
     const auto* tool = std::get_if<Tool>(&item);
     const auto* shelved = std::get_if<ShelvedSnapshot>(&item);
     const bool hardware = (tool && *tool != Tool::Partition) || broken || shelved;
-    if (hardware && isBare(target, picture)) return bare(target);
+    if (hardware && isBare(target, picture))
+        return {false, DropText::tr("%1 is a Node object without a machine").arg(target.machine)};
     if (broken) return fault(broken->kind, target, picture);
     if (shelved) return snapshot(shelved->number, target, picture);
     if (const auto role = newMachineOf(item)) {

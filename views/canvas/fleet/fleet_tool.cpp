@@ -6,7 +6,7 @@
 #include "views/canvas/fleet/fleet_item.h"
 #include "views/canvas/fleet/fleet_painter.h"
 #include "views/canvas/fleet/fleet_words.h"
-#include "views/canvas/words.h"
+#include "views/style/texts.h"
 
 #include <QMenu>
 #include <QMouseEvent>

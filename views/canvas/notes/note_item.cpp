@@ -72,29 +72,6 @@ QString spokenThing(const std::string& name) {
     return toQString(name).replace('/', ' ');
 }
 
-} // namespace
-
-QColor sheetColour(Theme theme) {
-    return QColor::fromRgb(theme == Theme::Light ? 0xFFF8D6 : 0x3A3520);
-}
-
-void drawNote(Drawing& d, const diagram::PlacedNote& note) {
-    const QColor ink = workloadHue(2, d.look().theme);
-    if (!note.frame.empty()) d.stroke(lineOfNote(note), ink, noteStroke(d, 2), {5, 3, 0.1, 3});
-    if (!note.line.points.empty()) drawNoteArrow(d, note.line, ink);
-    if (!note.sheet.empty()) drawNoteSheet(d, note, ink);
-    if (!note.leader.points.empty()) drawNoteLeader(d, note, ink);
-}
-
-bool touchesNote(const diagram::PlacedNote& note, QPointF at, double reach) {
-    if (!toQt(diagram::grown(note.bounds(), reach)).contains(at)) return false;
-    QPainterPathStroker band;
-    band.setWidth(2 * reach);
-    return toQt(note.sheet).contains(at) || band.createStroke(lineOfNote(note)).contains(at);
-}
-
-namespace {
-
 const diagram::PlacedNote& noteOf(const Item& item) {
     return item.scene().placedNotes()[item.index];
 }
@@ -130,28 +107,47 @@ bool isNoteShown(const Item& item) {
     });
 }
 
+// A note is hit on its sheet, or near its line. A frame is hollow.
 bool hitsNote(const Item& item, QPointF at) {
-    return touchesNote(noteOf(item), at, 6 / item.scene().look().scale);
+    const diagram::PlacedNote& note = noteOf(item);
+    const double reach = 6 / item.scene().look().scale;
+    if (!toQt(diagram::grown(note.bounds(), reach)).contains(at)) return false;
+
+    QPainterPathStroker band;
+    band.setWidth(2 * reach);
+    return toQt(note.sheet).contains(at) || band.createStroke(lineOfNote(note)).contains(at);
 }
 
 QPainterPath outlineOfNote(const Item& item, const QRectF& wanted, double round) {
+    const diagram::PlacedNote& note = noteOf(item);
     const double wider = (wanted.width() - item.box.width()) / 2;
-    if (noteOf(item).line.points.empty())
-        return roundedOutline(
-            toQt(diagram::grown(
-                noteOf(item).frame.empty() ? noteOf(item).sheet : noteOf(item).frame, wider)),
-            noteOf(item).frame.empty() ? round : 10 + wider);
-    if (wider == 0) return lineOfNote(noteOf(item)); // A selected arrow is drawn in ink.
+    const QPainterPath sheet = roundedOutline(toQt(grown(note.sheet, wider)), round);
+    if (note.line.points.empty())
+        return note.frame.empty() ? sheet
+                                  : roundedOutline(toQt(grown(note.frame, wider)), 10 + wider);
+    if (wider == 0) return lineOfNote(note); // A selected arrow is drawn in ink.
+
     QPainterPathStroker band;
     band.setWidth(8 + 2 * wider);
     band.setCapStyle(Qt::RoundCap);
-    QPainterPath shape = band.createStroke(lineOfNote(noteOf(item)));
-    if (!noteOf(item).sheet.empty())
-        shape |= roundedOutline(toQt(diagram::grown(noteOf(item).sheet, wider)), round);
+    QPainterPath shape = band.createStroke(lineOfNote(note));
+    if (!note.sheet.empty()) shape |= sheet;
     return shape.simplified();
 }
 
 } // namespace
+
+QColor sheetColour(Theme theme) {
+    return QColor::fromRgb(theme == Theme::Light ? 0xFFF8D6 : 0x3A3520);
+}
+
+void drawNote(Drawing& d, const diagram::PlacedNote& note) {
+    const QColor ink = workloadHue(2, d.look().theme);
+    if (!note.frame.empty()) d.stroke(lineOfNote(note), ink, noteStroke(d, 2), {5, 3, 0.1, 3});
+    if (!note.line.points.empty()) drawNoteArrow(d, note.line, ink);
+    if (!note.sheet.empty()) drawNoteSheet(d, note, ink);
+    if (!note.leader.points.empty()) drawNoteLeader(d, note, ink);
+}
 
 // A text lies above an arrow, and an arrow above a frame.
 void addNotes(SceneItems& items) {

@@ -9,8 +9,6 @@ namespace maqueta::views {
 
 void drawNote(Drawing& d, const diagram::PlacedNote& note);
 QColor sheetColour(Theme theme);
-// Returns true for a point on the note's sheet or within `reach` of its line. A frame is hollow.
-bool touchesNote(const diagram::PlacedNote& note, QPointF at, double reach);
 
 inline Part notePart(std::uint32_t id) {
     return {.kind = Part::Kind::Note, .note = id};

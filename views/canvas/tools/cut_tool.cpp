@@ -48,9 +48,7 @@ QVector<CutTool::Stop> CutTool::stops() const {
         plane && plane->loadBalancerMachine >= 0)
         add(static_cast<std::uint32_t>(plane->loadBalancerMachine), {},
             plane->loadBalancer.centre().x);
-    std::ranges::sort(out, [](const Stop& a, const Stop& b) {
-        return a.x != b.x ? a.x < b.x : a.machine < b.machine;
-    });
+    std::ranges::sort(out, {}, [](const Stop& stop) { return std::tie(stop.x, stop.machine); });
     return out;
 }
 
@@ -65,9 +63,7 @@ QVector<double> CutTool::places() const {
 }
 
 double CutTool::snapped(double x) const {
-    const QVector<double> all = places();
-    return *std::min_element(all.cbegin(), all.cend(),
-                             [x](double a, double b) { return std::abs(a - x) < std::abs(b - x); });
+    return std::ranges::min(places(), {}, [x](double place) { return std::abs(place - x); });
 }
 
 // The diagram's buttons are widgets, and would take the clicks on the bar that covers them.

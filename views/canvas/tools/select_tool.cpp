@@ -8,7 +8,6 @@
 #include "views/canvas/words.h"
 #include "views/glossary/glossary.h"
 #include "views/palette/fly_back.h"
-#include "views/style/as_is.h"
 #include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/system_keys.h"

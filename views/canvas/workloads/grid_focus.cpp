@@ -5,8 +5,6 @@
 #include "story/workload_pods.h"
 #include "trace/beat_object.h"
 #include "views/canvas/object_ids.h"
-#include "views/canvas/words.h"
-#include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
 #include <algorithm>
