@@ -43,6 +43,22 @@ private:
     const Cell& cellOf(std::size_t pin) const { return cells_.all[cells_.pins[pin].cell]; }
     double middleOf(std::size_t pin) const { return xs_[cells_.pins[pin].cell]; }
 
+    bool hasPinAt(const Indices& pins, double x) const {
+        return std::ranges::any_of(pins, [&](std::size_t p) { return x_[p] == x; });
+    }
+    bool hasPinOn(const Indices& pins, std::size_t cell) const {
+        return std::ranges::any_of(pins,
+                                   [&](std::size_t p) { return cells_.pins[p].cell == cell; });
+    }
+
+    Span spanOf(const Net& net) const {
+        Span span{x_[net.uppers.front()], x_[net.uppers.front()]};
+        for (const Indices* pins : {&net.uppers, &net.lowers})
+            for (const std::size_t pin : *pins)
+                span = {std::min(span.left, x_[pin]), std::max(span.right, x_[pin])};
+        return span;
+    }
+
     // How far a pin may lie from the middle of its cell.
     double reachOf(std::size_t pin) const {
         constexpr double corner = 9;
@@ -105,9 +121,7 @@ private:
     void straighten(std::size_t pin) {
         constexpr double near = 26;
         const Pin& own = cells_.pins[pin];
-        if (std::ranges::any_of(own.others,
-                                [&](std::size_t other) { return x_[other] == x_[pin]; }))
-            return;
+        if (hasPinAt(own.others, x_[pin])) return;
         for (const std::size_t other : own.others) {
             // Of a fork, the branch that nobody joins may be straight.
             const bool joined = own.upper && own.others.size() == 2 &&
@@ -156,13 +170,9 @@ private:
     // A line that runs straight through a track of several callers would seem only to cross it.
     void avoidCross(const Net& net) {
         if (net.uppers.size() < 2 || net.lowers.size() < 2) return;
-        const auto byX = [&](std::size_t pin) { return x_[pin]; };
-        const double left = std::min(byX(std::ranges::min(net.uppers, {}, byX)),
-                                     byX(std::ranges::min(net.lowers, {}, byX)));
-        const double right = std::max(byX(std::ranges::max(net.uppers, {}, byX)),
-                                      byX(std::ranges::max(net.lowers, {}, byX)));
+        const Span span = spanOf(net);
         for (const std::size_t upper : net.uppers)
-            if (Span{left, right}.has(x_[upper]) && base::findBy(net.lowers, byX, x_[upper]))
+            if (span.has(x_[upper]) && hasPinAt(net.lowers, x_[upper]))
                 moveByOneOf(upper, {-30, 30, -20, 20});
     }
 
@@ -199,9 +209,7 @@ private:
 
     // Whether an upper pin's line also leads elsewhere than to the net.
     bool runsOn(std::size_t pin, const Net& net) const {
-        const bool joins = base::findBy(
-            net.lowers, [&](std::size_t lower) { return cells_.pins[lower].cell; },
-            cells_.pins[pin].cell);
+        const bool joins = hasPinOn(net.lowers, cells_.pins[pin].cell);
         return (cellOf(pin).passes(channel_) && !joins) ||
                cells_.pins[pin].others.size() > net.lowers.size();
     }
@@ -215,8 +223,7 @@ private:
                 cost += 0.6 * std::abs(x_[own->front()] - (span.left + span.right) / 2);
             for (const std::size_t pin : *own)
                 if (cellOf(pin).kind == Cell::Kind::Lane && !cellOf(pin).passes(channel_) &&
-                    !base::findBy(
-                        *others, [&](std::size_t other) { return x_[other]; }, x_[pin]))
+                    !hasPinAt(*others, x_[pin]))
                     cost += (own->size() > 1 ? 5 : 1) * costOfJog;
         }
         return cost;
@@ -224,13 +231,7 @@ private:
 
     void measure(std::size_t net) {
         const Net& own = cells_.nets[net];
-        Span& span = spans_[net] = {x_[own.uppers.front()], x_[own.uppers.front()]};
-        Indices touched;
-        for (const Indices* pins : {&own.uppers, &own.lowers})
-            for (const std::size_t pin : *pins) {
-                span = {std::min(span.left, x_[pin]), std::max(span.right, x_[pin])};
-                touched.push_back(cells_.pins[pin].cell);
-            }
+        const Span span = spans_[net] = spanOf(own);
         const double length =
             span.left < span.right ? span.right - span.left + costOfShape(own, span) : 0;
         out_.cost += length;
@@ -242,12 +243,11 @@ private:
         // A track that joins a lane, and runs on beyond it, crosses what comes down that lane.
         for (const std::size_t pin : own.lowers)
             if (own.lowers.size() > 1 && span.has(x_[pin]) && cellOf(pin).passes(channel_) &&
-                !base::findBy(
-                    own.uppers, [&](std::size_t upper) { return cells_.pins[upper].cell; },
-                    cells_.pins[pin].cell))
+                !hasPinOn(own.uppers, cells_.pins[pin].cell))
                 out_.cost += costOfCrossedLines;
         for (std::size_t c = cells_.vertices; c < cells_.all.size(); ++c)
-            if (cells_.all[c].passes(channel_) && span.has(xs_[c]) && !base::isAmong(c, touched))
+            if (cells_.all[c].passes(channel_) && span.has(xs_[c]) && !hasPinOn(own.uppers, c) &&
+                !hasPinOn(own.lowers, c))
                 out_.cost += costOfCrossedLines / (cells_.all[c].kind == Cell::Kind::Lane ? 1 : 3);
     }
 
@@ -258,29 +258,6 @@ private:
                cells_.pins[own.lowers.front()].others.size() == 1 &&
                cells_.pins[own.uppers.front()].others.size() == 1 &&
                cellOf(own.uppers.front()).kind == Cell::Kind::Lane;
-    }
-
-    // Orders the nets from the top down. Each goes where it costs least among the others, and a
-    // second pass corrects early choices.
-    Indices cheapestOrder(const Indices& nets) const {
-        Indices ordered;
-        for (int pass = 0; pass < 2; ++pass)
-            for (const std::size_t net : nets) {
-                std::erase(ordered, net);
-                std::size_t best = 0;
-                double cost = 0;
-                double least = 0;
-                for (std::size_t i = 0; i < ordered.size(); ++i) {
-                    if (meet(net, ordered[i]))
-                        cost += costAbove(ordered[i], net) - costAbove(net, ordered[i]);
-                    if (cost <= least) {
-                        least = cost;
-                        best = i + 1;
-                    }
-                }
-                ordered.insert(ordered.begin() + std::ptrdiff_t(best), net);
-            }
-        return ordered;
     }
 
     void addCostOfPair(std::size_t upper, std::size_t lower) {
@@ -303,7 +280,9 @@ private:
             if (cells_.nets[n].channel == channel_) nets.push_back(n);
         for (const std::size_t net : nets) measure(net);
 
-        const Indices ordered = cheapestOrder(nets);
+        const Indices ordered = cheapestOrder(
+            nets, [&](std::size_t a, std::size_t b) { return meet(a, b); },
+            [&](std::size_t a, std::size_t b) { return costAbove(a, b); });
         for (std::size_t i = 0; i < ordered.size(); ++i) {
             const std::size_t net = ordered[i];
             std::size_t track = 0;

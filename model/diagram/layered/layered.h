@@ -102,6 +102,8 @@ struct Placement {
 Placement place(const Input& input);
 // Returns a route for each link, in their order. No route crosses a block or the title of a frame.
 std::vector<Route> route(const Input& input, const Placement& placement);
+// Gives each empty road a right-angled path. Placement::roads must have one road for each link.
+void addMissingRoads(const Input& input, Placement& placement);
 // Counts the places where lines cross.
 std::size_t crossingsOf(const std::vector<Route>& routes);
 // Returns the frame's box, grown to hold the lines between its own blocks.

@@ -3,6 +3,7 @@
 #include "diagram/layered/cells.h"
 
 #include <memory>
+#include <utility>
 
 namespace maqueta::diagram::layered {
 namespace {
@@ -178,11 +179,10 @@ private:
                          to = xs[cells_.pins[hops[1].lower].cell];
             cost += 0.5 * (std::abs(from - lane) + std::abs(lane - to) - std::abs(from - to));
             // Nor should it bend just before the only target that it has left.
-            const Cells::Hop& last = hops.back();
-            const std::size_t upper = cells_.pins[last.upper].cell;
-            if (std::abs(xs[upper] - xs[cells_.pins[last.lower].cell]) > 1 &&
-                std::ranges::count(cells_.all[upper].down, cells_.nets[last.net].channel,
-                                   &Cell::Tie::channel) == 1)
+            const Pin& end = cells_.pins[hops[1].upper];
+            const std::vector<Cell::Tie>& ties = cells_.all[end.cell].down;
+            if (std::abs(lane - to) > 1 &&
+                std::ranges::count(ties, end.channel, &Cell::Tie::channel) == 1)
                 cost += costOfLastBend;
         }
         return cost;

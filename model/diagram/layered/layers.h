@@ -25,6 +25,31 @@ constexpr Box mirrored(const Box& box) {
     return {box.y, box.x, box.h, box.w};
 }
 
+// Each item goes where it costs least among the others, and a second pass corrects early choices.
+// `costOf(a, b)` is the cost of `a` coming before `b`. It counts only if they meet.
+template <class Item>
+std::vector<Item> cheapestOrder(const std::vector<Item>& items, const auto& meet,
+                                const auto& costOf) {
+    std::vector<Item> ordered;
+    for (int pass = 0; pass < 2; ++pass)
+        for (const Item item : items) {
+            std::erase(ordered, item);
+            std::size_t best = 0;
+            double cost = 0;
+            double least = 0;
+            for (std::size_t i = 0; i < ordered.size(); ++i) {
+                if (meet(item, ordered[i]))
+                    cost += costOf(ordered[i], item) - costOf(item, ordered[i]);
+                if (cost <= least) {
+                    least = cost;
+                    best = i + 1;
+                }
+            }
+            ordered.insert(ordered.begin() + std::ptrdiff_t(best), item);
+        }
+    return ordered;
+}
+
 struct Vertex {
     double width = 0;
     double height = 0;
@@ -83,5 +108,7 @@ struct Drawing {
 Drawing drawInLayers(const Digraph& graph, const Spacing& spacing, Effort& effort);
 // Draws each connected part of the input in layers, and packs the parts on the page.
 Placement placeOnPage(Input input);
+// A group that the input omits has the default title.
+Group groupCalled(const Input& input, const std::string& key);
 
 } // namespace maqueta::diagram::layered

@@ -1,7 +1,7 @@
-#include "diagram/layered/line_router.h"
-
+// Routes additional lines through a drawing, without moving its boxes or its other lines. Unlike a
+// path through a Maze, such a line may use any side of a box, and is not moved afterwards.
 #include "base/check.h"
-#include "diagram/layered/effort.h"
+#include "diagram/layered/layers.h"
 #include "picture/indices.h"
 
 #include <algorithm>
@@ -213,9 +213,9 @@ private:
         const Box& box = frame.box;
         if (!box.intersects(near_)) return;
 
-        const auto title = std::ranges::find(input_.groups, frame.group, &Group::key);
+        const Group title = groupCalled(input_, frame.group);
         areas_.push_back(
-            {addCorners({box.x + frame.titleX, box.y, title->leastWidth, title->headHeight}), 20,
+            {addCorners({box.x + frame.titleX, box.y, title.leastWidth, title.headHeight}), 20,
              20});
         for (const double y : {box.y, box.bottom()})
             areas_.push_back({addCorners(grown({box.x, y, box.w, 0}, 8)), 5, 1.5});

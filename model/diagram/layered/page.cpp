@@ -49,11 +49,6 @@ std::vector<DrawnPart> connectedParts(const Input& input) {
     return parts;
 }
 
-Group groupCalled(const Input& input, const std::string& key) {
-    const Group* known = base::findBy(input.groups, &Group::key, key);
-    return known ? *known : Group{key};
-}
-
 Digraph digraphOf(const Input& input, bool across, DrawnPart& part) {
     Digraph graph;
     Indices vertexOf(input.blocks.size());
@@ -282,6 +277,11 @@ private:
 };
 
 } // namespace
+
+Group groupCalled(const Input& input, const std::string& key) {
+    const Group* known = base::findBy(input.groups, &Group::key, key);
+    return known ? *known : Group{key};
+}
 
 Placement placeOnPage(Input input) {
     Effort own(nullptr);

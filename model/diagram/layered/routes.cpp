@@ -1,8 +1,9 @@
 // Routes a line for each link that has none yet: through the maze, then onto a track of its own.
-#include "diagram/layered/layered.h"
+#include "diagram/layered/layers.h"
 #include "diagram/layered/maze.h"
 #include "diagram/layered/tracks.h"
 
+#include <array>
 #include <set>
 
 namespace maqueta::diagram::layered {
@@ -13,8 +14,7 @@ constexpr double frameBesideLine = 7, farAway = 1e9;
 std::vector<Box> wallsOf(const Input& input, const Placement& placement) {
     std::vector<Box> walls = placement.boxes;
     for (const Frame& frame : placement.frames) {
-        const auto group = std::ranges::find(input.groups, frame.group, &Group::key);
-        const Group title = group == input.groups.end() ? Group{} : *group;
+        const Group title = groupCalled(input, frame.group);
         walls.push_back({frame.box.x, frame.box.y, title.leastWidth, title.headHeight});
     }
     std::erase_if(walls, [](const Box& wall) { return wall.empty(); });

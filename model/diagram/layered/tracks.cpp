@@ -146,28 +146,6 @@ int costOfOrder(const Run& left, const Run& right) {
     return cost;
 }
 
-// Each run goes where it costs least among those before it. A second pass mends early choices.
-void orderRuns(std::vector<Run*>& runs) {
-    std::vector<Run*> ordered;
-    for (int pass = 0; pass < 2; ++pass)
-        for (Run* run : runs) {
-            std::erase(ordered, run);
-            std::size_t best = 0;
-            int cost = 0;
-            int least = 0;
-            for (std::size_t i = 0; i < ordered.size(); ++i) {
-                if (run->meets(*ordered[i]))
-                    cost += costOfOrder(*ordered[i], *run) - costOfOrder(*run, *ordered[i]);
-                if (cost <= least) {
-                    least = cost;
-                    best = i + 1;
-                }
-            }
-            ordered.insert(ordered.begin() + static_cast<std::ptrdiff_t>(best), run);
-        }
-    runs = ordered;
-}
-
 double pitchBetweenRuns(const Run& a, const Run& b, double pitch) {
     return a.head && b.head ? std::min(pitch, 9.0) : pitch;
 }
@@ -274,7 +252,9 @@ void spreadUpright(std::vector<Wire>& wires, const std::vector<Box>& walls,
                 rivals.push_back(run);
                 return true;
             });
-        orderRuns(rivals);
+        rivals = cheapestOrder(
+            rivals, [](const Run* a, const Run* b) { return a->meets(*b); },
+            [](const Run* a, const Run* b) { return costOfOrder(*a, *b); });
         for (const double pitch : {trackPitch, 11.0, 8.0, 6.0, 4.0, 2.0})
             if (spreadAt(rivals, pitch)) break;
     }

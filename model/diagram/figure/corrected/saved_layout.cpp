@@ -3,7 +3,6 @@
 #include "diagram/application/text_layout.h"
 #include "diagram/figure/corrected/saved_places.h"
 #include "diagram/figure/part_blocks.h"
-#include "diagram/layered/line_router.h"
 #include "picture/indices.h"
 
 #include <algorithm>
