@@ -1,8 +1,6 @@
 #include "diagram/figure/application_figure.h"
 
 #include "diagram/figure/corrected/saved_layout.h"
-#include "diagram/figure/corrected/window_arrangement.h"
-#include "diagram/figure/figure_drawer.h"
 
 #include <span>
 
@@ -10,12 +8,10 @@ namespace maqueta::diagram {
 namespace {
 
 void frameLoneParts(FigureParts& figure, const Survey& survey) {
-    std::vector<bool> linked(figure.parts.size());
-    for (const FigureCall& call : figure.calls) linked[call.from] = linked[call.to] = true;
     bool others = false;
     for (std::size_t p = 0; p < figure.parts.size(); ++p) {
         FigurePart& part = figure.parts[p];
-        if (linked[p] || !part.group.empty() || part.isHub || part.atFoot) continue;
+        if (!part.group.empty() || part.isHub || part.atFoot || hasLine(figure, p)) continue;
         others = others || part.lacksLines;
         part.atFoot = !survey.options().fillsPage;
         figure.frames[part.group = noCallGroup] =

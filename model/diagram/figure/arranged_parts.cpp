@@ -2,7 +2,6 @@
 
 #include "base/strings.h"
 #include "diagram/application/text_layout.h"
-#include "diagram/figure/figure_foot.h"
 #include "diagram/figure/part_blocks.h"
 #include "picture/indices.h"
 
@@ -282,18 +281,11 @@ private:
         return parts;
     }
 
-    std::vector<std::size_t> callsInLayers() const {
-        std::vector<std::size_t> calls = cluster::allIndices(figure_.calls.size());
-        std::erase_if(calls,
-                      [&](std::size_t c) { return figure_.parts[figure_.calls[c].from].atFoot; });
-        return calls;
-    }
-
     // Before this call, `all` has only the boxes and routes of the parts in the layers.
     void addFoot(ArrangedParts& all) const {
         ArrangedParts foot = footOf(*this, all);
         if (foot.bounds.empty()) return;
-        put(all, partsInLayers(), callsInLayers(), all.bounds.corner(), foot);
+        put(all, partsInLayers(), all.bounds.corner(), foot);
         all.boxes = std::move(foot.boxes);
         all.routes = std::move(foot.routes);
         all.words = std::move(foot.words);
@@ -304,10 +296,7 @@ private:
     ArrangedParts inLayers() const {
         const std::vector<std::size_t> parts = partsInLayers();
         if (parts.empty()) return {.bounds = {0, 0, 1, 1}};
-        layered::Input input = inputOf(parts, callsInLayers());
-        for (const auto& [key, title] : figure_.frames)
-            input.groups.push_back({key, labelWidth(title, figureBold) + 22, 28});
-        sortByName(input, parts);
+        layered::Input input = inputOf(parts);
         alignLoneBlocks(input, noCallGroup);
         const bool isHopeless = input.blocks.size() > hopelessBlocks;
         input.stems = !isHopeless && (!fills() || hasSharedTargets(input));
@@ -418,8 +407,8 @@ std::vector<std::string> pathTexts(const FigureCall& call) {
     if (const std::string all = base::joined(call.paths, " ");
         labelWidth(all, figureCode) <= longest)
         texts.push_back(all);
-    texts.push_back(shortened(call.paths.front(), figureCode, longestOfOne) +
-                    (call.paths.size() > 1 ? " +" + std::to_string(call.paths.size() - 1) : ""));
+    texts.push_back(
+        firstAndCount(shortened(call.paths.front(), figureCode, longestOfOne), call.paths.size()));
     return texts;
 }
 

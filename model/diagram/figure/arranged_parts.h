@@ -37,4 +37,8 @@ bool mayFit(const FigureParts& figure, const Survey& survey);
 // Returns the possible labels for a call's paths, the most complete first.
 std::vector<std::string> pathTexts(const FigureCall& call);
 
+// figure_drawer.cpp. Returns the indices of the calls whose paths did not fit beside their lines.
+std::vector<std::size_t> drawParts(const Survey& survey, const FigureParts& figure,
+                                   const ArrangedParts& arranged, Board& board);
+
 } // namespace maqueta::diagram

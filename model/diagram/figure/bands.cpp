@@ -1,7 +1,5 @@
 // Without known calls, the parts stand in three bands: the way in, the inside and the data.
-#include "base/strings.h"
 #include "diagram/figure/part_blocks.h"
-#include "picture/indices.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -33,19 +31,16 @@ public:
     }
 
 private:
-    layered::Input bandInput(const std::vector<std::size_t>& parts,
-                             const std::vector<std::size_t>& calls) const {
-        layered::Input input = inputOf(parts, calls);
+    layered::Input bandInput(const std::vector<std::size_t>& parts) const {
+        layered::Input input = inputOf(parts);
         input.pageWidth -= indent_ + aroundBand;
-        sortByName(input, parts);
         for (layered::Block& block : input.blocks) block.group.clear();
         return input;
     }
 
     // It runs from left to right: beside the band's title, or else below it.
-    Box putWayIn(const std::vector<std::size_t>& parts, const std::vector<std::size_t>& calls,
-                 ArrangedParts& out) const {
-        layered::Input input = bandInput(parts, calls);
+    Box putWayIn(const std::vector<std::size_t>& parts, ArrangedParts& out) const {
+        layered::Input input = bandInput(parts);
         for (layered::Block& block : input.blocks)
             if (block.grows && !fills()) block.width = std::max(block.width, leastInBand);
         const double beside = input.pageWidth, whole = page_.x - 2 * aroundBand;
@@ -60,12 +55,12 @@ private:
             one.bounds.w <= beside
                 ? Point{indent_ + spare / 2, aroundBand + (spare < 2 * forBandTitle ? head_ : 0)}
                 : Point{aroundBand, aroundBand + belowBandTitle};
-        return put(std::move(one), parts, calls, corner, out);
+        return put(std::move(one), parts, corner, out);
     }
 
     Box putRows(const std::vector<std::size_t>& parts, double least, bool centred, double y,
                 ArrangedParts& out) const {
-        layered::Input input = bandInput(parts, {});
+        layered::Input input = bandInput(parts);
         const double height = std::ranges::max(input.blocks, {}, &layered::Block::height).height;
         for (layered::Block& block : input.blocks) {
             block.height = height;
@@ -74,7 +69,7 @@ private:
         alignLoneBlocks(input, "");
         ArrangedParts one = placed(input);
         const double spare = centred ? std::max(0.0, input.pageWidth - one.bounds.w) : 0;
-        return put(std::move(one), parts, {}, {indent_ + spare / 2, y}, out);
+        return put(std::move(one), parts, {indent_ + spare / 2, y}, out);
     }
 
     struct BandParts {
@@ -85,11 +80,9 @@ private:
     BandParts partsOfBands() const {
         BandParts parts;
         for (std::size_t p = 0; p < figure_.parts.size(); ++p) {
-            const FigurePart::Role role = figure_.parts[p].role;
-            const bool hasLine = base::findBy(figure_.calls, &FigureCall::from, p) ||
-                                 base::findBy(figure_.calls, &FigureCall::to, p);
-            const bool keeps = role == FigurePart::Role::Store || role == FigurePart::Role::Queue;
-            (hasLine ? parts.entry : keeps ? parts.data : parts.inside).push_back(p);
+            std::vector<std::size_t>& band =
+                holdsData(figure_.parts[p]) ? parts.data : parts.inside;
+            (hasLine(figure_, p) ? parts.entry : band).push_back(p);
         }
 
         // Where all stores are signs, their owners take the place of the data.
@@ -137,8 +130,7 @@ private:
         };
 
         if (!parts.entry.empty())
-            bands[0] = united(putWayIn(parts.entry, cluster::allIndices(figure_.calls.size()), out),
-                              {indent_, aroundBand, 1, 1});
+            bands[0] = united(putWayIn(parts.entry, out), {indent_, aroundBand, 1, 1});
         if (!parts.inside.empty()) bands[1] = putRows(parts.inside, column, centred, nextY(), out);
         if (!parts.data.empty()) bands[2] = putRows(parts.data, column, centred, nextY(), out);
         frameBands(bands, parts.ownersLast, out);

@@ -157,9 +157,7 @@ const char* usualKindPattern(const UsualWorkload& usual) {
 }
 
 std::string describeUsualWorkload(const Survey& survey, const UsualWorkload& usual) {
-    const base::SentenceFields fields{{"kind", usual.kind.value_or("")},
-                                      {"n", std::to_string(usual.pods.value_or(0))},
-                                      {"tag", usual.tag}};
+    const base::SentenceFields fields{{"kind", usual.kind.value_or("")}, {"tag", usual.tag}};
     std::vector<std::string> sentences;
     if (usual.kind) sentences.push_back(survey.say({usualKindPattern(usual), fields}));
     if (!usual.tag.empty())

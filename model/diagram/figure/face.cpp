@@ -25,9 +25,8 @@ Element::Form formOf(const FigurePart& part) {
 }
 
 std::string portsTextOf(const FigurePart& part, std::size_t most) {
-    return part.ports.size() > most
-               ? ':' + std::to_string(part.firstPort) + " +" + std::to_string(part.ports.size() - 1)
-               : portsText(part.ports, most);
+    if (part.ports.size() <= most) return portsText(part.ports, most);
+    return firstAndCount(':' + std::to_string(part.firstPort), part.ports.size());
 }
 
 bool hasDarkFace(const FigurePart& part) {
@@ -67,7 +66,7 @@ double faceSidePadding(const FigurePart& part) {
 
 std::string portsText(const std::set<std::int32_t>& ports, std::size_t most) {
     if (ports.size() > most)
-        return ':' + std::to_string(*ports.begin()) + " +" + std::to_string(ports.size() - 1);
+        return firstAndCount(':' + std::to_string(*ports.begin()), ports.size());
     return base::joined(ports, " ", [](std::int32_t port) { return ':' + std::to_string(port); });
 }
 

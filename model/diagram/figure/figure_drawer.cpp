@@ -1,7 +1,7 @@
-#include "diagram/figure/figure_drawer.h"
-
+// Draws arranged parts on a board, with the labels of their lines and the legend.
 #include "base/strings.h"
 #include "diagram/application/text_layout.h"
+#include "diagram/figure/arranged_parts.h"
 #include "diagram/figure/line_words.h"
 
 #include <algorithm>
@@ -215,7 +215,7 @@ private:
                 const auto& [line, ports] = head;
                 const FigureCall& call = figure_.calls[line];
                 const std::tuple side{call.to, ports, std::get<2>(tip)};
-                if (!ports.empty() && hasTwoHeads(figure_, call) == twoHeads &&
+                if (!ports.empty() && hasCall(figure_, call.to, call.from) == twoHeads &&
                     !written.contains(side) &&
                     words.atHead(line, {portsText(ports, 2), portsText(ports, 1)}))
                     written.insert(side);

@@ -1,7 +1,7 @@
-#include "diagram/figure/figure_foot.h"
-
-#include "base/strings.h"
+// Lays out the foot of a figure, which lies below its layers: one frame for shared parts, such as
+// monitoring, and one for parts without a known call.
 #include "diagram/application/text_layout.h"
+#include "diagram/figure/part_blocks.h"
 #include "picture/indices.h"
 
 namespace maqueta::diagram {
@@ -58,10 +58,7 @@ private:
         if (parts.empty()) return;
         const double top = y_ + (y_ > 0 ? belowFrame : belowLayers);
         y_ = top + forTitle;
-        Parts calls = cluster::allIndices(figure_.calls.size());
-        std::erase_if(calls,
-                      [&](std::size_t c) { return !base::isAmong(figure_.calls[c].from, parts); });
-        calls.empty() ? putRows(parts) : putLayers(parts, calls);
+        callsFrom(parts).empty() ? putRows(parts) : putLayers(parts);
         y_ += withinFootFrame;
         out_.frames.push_back({key, {0, top, width_, y_ - top}});
     }
@@ -102,9 +99,8 @@ private:
         return true;
     }
 
-    void putLayers(const Parts& parts, const Parts& calls) {
-        layered::Input input = inputOf(parts, calls);
-        sortByName(input, parts);
+    void putLayers(const Parts& parts) {
+        layered::Input input = inputOf(parts);
         for (layered::Block& block : input.blocks) block.width += 10;
         input.pageWidth -= 2 * withinFootFrame;
         input.stems = input.alignsTops = true;
@@ -112,7 +108,7 @@ private:
         input.stretch.x = std::clamp(0.8 * input.pageWidth / one.bounds.w, 1.0, 1.7);
         if (ArrangedParts wider = placed(input); wider.bounds.w <= input.pageWidth)
             one = std::move(wider);
-        y_ = put(one, parts, calls, {(width_ - one.bounds.w) / 2, y_}, out_).bottom();
+        y_ = put(one, parts, {(width_ - one.bounds.w) / 2, y_}, out_).bottom();
     }
 
     void putRows(const Parts& parts) {

@@ -141,12 +141,12 @@ FigureParts withoutFrames(FigureParts whole) {
 }
 
 FigureParts withLonePartsFolded(FigureParts whole, std::size_t most, const Survey& survey) {
-    std::vector<bool> folded(whole.parts.size()), linked = folded;
-    for (const FigureCall& call : whole.calls) linked[call.from] = linked[call.to] = true;
+    std::vector<bool> folded(whole.parts.size());
     std::map<std::pair<FigurePart::Role, bool>, std::vector<std::size_t>> sorts;
     for (const std::size_t p :
          cluster::indicesBy(whole.parts.size(), [&](std::size_t i) { return whole.parts[i].name; }))
-        if (const FigurePart& part = whole.parts[p]; !linked[p] && !part.broken && part.node)
+        if (const FigurePart& part = whole.parts[p];
+            !part.broken && part.node && !hasLine(whole, p))
             sorts[{part.role, part.hasOwnStore}].push_back(p);
     for (const auto& [sort, parts] : sorts) {
         if (parts.size() <= most + 1) continue;

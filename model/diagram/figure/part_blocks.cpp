@@ -1,6 +1,8 @@
 #include "diagram/figure/part_blocks.h"
 
+#include "base/strings.h"
 #include "diagram/application/text_layout.h"
+#include "picture/indices.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -8,7 +10,9 @@ namespace {
 layered::Block blockOfPart(const FigurePart& part, Point size) {
     using Role = FigurePart::Role;
 
-    layered::Block block{part.key, part.group, size.x, size.y};
+    // The name comes first, so that the layout breaks ties by name.
+    const std::string key = (part.isRest ? "~" : part.name + ' ') + part.key;
+    layered::Block block{key, part.group, size.x, size.y};
     if (part.role == Role::Visitors) block.stands = layered::Stands::First;
     if (holdsData(part)) block.stands = layered::Stands::Last;
     block.grows = part.role != Role::Visitors;
@@ -51,25 +55,29 @@ Point PartBlocks::portLabelSize(const FigureCall& call) const {
     return {labelWidth(portsText(call.ports, 2), figureCode) + 6, 17};
 }
 
-layered::Input PartBlocks::inputOf(const std::vector<std::size_t>& parts,
-                                   const std::vector<std::size_t>& calls) const {
+std::vector<std::size_t> PartBlocks::callsFrom(const std::vector<std::size_t>& parts) const {
+    std::vector<std::size_t> calls = cluster::allIndices(figure_.calls.size());
+    std::erase_if(calls,
+                  [&](std::size_t c) { return !base::isAmong(figure_.calls[c].from, parts); });
+    return calls;
+}
+
+layered::Input PartBlocks::inputOf(const std::vector<std::size_t>& parts) const {
     layered::Input input{.pageWidth = page_.x, .pageHeight = page_.y, .effort = &survey_.effort()};
+    for (const auto& [key, title] : figure_.frames)
+        input.groups.push_back({key, labelWidth(title, figureBold) + 22, 28});
+
     std::vector<std::size_t> blockOf(figure_.parts.size());
     for (const std::size_t p : parts) {
         blockOf[p] = input.blocks.size();
         input.blocks.push_back(blockOfPart(figure_.parts[p], sizeOf(p)));
     }
 
-    for (const std::size_t c : calls) {
+    for (const std::size_t c : callsFrom(parts)) {
         const FigureCall& call = figure_.calls[c];
-        const layered::Block& from = input.blocks[blockOf[call.from]];
-        const layered::Block& to = input.blocks[blockOf[call.to]];
         const bool named = !call.paths.empty() && (says_ != Says::Names || !call.label.empty());
         layered::Link link{.from = blockOf[call.from],
                            .to = blockOf[call.to],
-                           .tail = {from.width, from.height / 2},
-                           .head = {0, to.height / 2},
-                           .headRoom = 12,
                            .style = linkStyleOf(figure_, call, named),
                            .words = portLabelSize(call)};
         if (named) {
@@ -80,12 +88,6 @@ layered::Input PartBlocks::inputOf(const std::vector<std::size_t>& parts,
         input.links.push_back(link);
     }
     return input;
-}
-
-void PartBlocks::sortByName(layered::Input& input, const std::vector<std::size_t>& parts) const {
-    for (std::size_t b = 0; b < parts.size(); ++b)
-        input.blocks[b].key.insert(
-            0, figure_.parts[parts[b]].isRest ? "~" : figure_.parts[parts[b]].name + ' ');
 }
 
 ArrangedParts placed(const layered::Input& input) {
@@ -109,8 +111,9 @@ void moveBy(ArrangedParts& all, Point by) {
     all.bounds = all.bounds.movedBy(by);
 }
 
-Box put(ArrangedParts of, const std::vector<std::size_t>& parts,
-        const std::vector<std::size_t>& calls, Point corner, ArrangedParts& out) {
+Box PartBlocks::put(ArrangedParts of, const std::vector<std::size_t>& parts, Point corner,
+                    ArrangedParts& out) const {
+    const std::vector<std::size_t> calls = callsFrom(parts);
     moveBy(of, corner - of.bounds.corner());
     for (std::size_t b = 0; b < parts.size(); ++b) out.boxes[parts[b]] = of.boxes[b];
     for (std::size_t r = 0; r < calls.size(); ++r) out.routes[calls[r]] = std::move(of.routes[r]);

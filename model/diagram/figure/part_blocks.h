@@ -17,11 +17,15 @@ protected:
     bool hasEntryPorts() const {
         return says_ == Says::Ports || (says_ == Says::Names && !figure_.knowsCalls && !fills());
     }
-    // Returns a block for each of these parts, and a link for each of these calls.
-    layered::Input inputOf(const std::vector<std::size_t>& parts,
-                           const std::vector<std::size_t>& calls) const;
-    // Prefixes each block's key with the part's name, so that the layout breaks ties by name.
-    void sortByName(layered::Input& input, const std::vector<std::size_t>& parts) const;
+    // Returns the calls that these parts make.
+    std::vector<std::size_t> callsFrom(const std::vector<std::size_t>& parts) const;
+    // Returns a block for each of these parts, and a link for each of their calls. No call may
+    // lead to another part.
+    layered::Input inputOf(const std::vector<std::size_t>& parts) const;
+    // Moves `of`, the layout of these parts, to `corner`, and copies its boxes and routes into
+    // `out`, which has those of the whole figure. Returns the moved bounds.
+    Box put(ArrangedParts of, const std::vector<std::size_t>& parts, Point corner,
+            ArrangedParts& out) const;
 
     const FigureParts& figure_;
     Says says_;
@@ -33,10 +37,6 @@ protected:
 // Runs the layered layout, and routes the lines.
 ArrangedParts placed(const layered::Input& input);
 void moveBy(ArrangedParts& all, Point by);
-// Moves `of` to `corner`, and copies its boxes and routes into `out`, at the indices `parts` and
-// `calls`. Returns the moved bounds.
-Box put(ArrangedParts of, const std::vector<std::size_t>& parts,
-        const std::vector<std::size_t>& calls, Point corner, ArrangedParts& out);
 // Returns a common width that lines boxes up in columns: the largest one, leaving out those far
 // above the median.
 double usualWidthOf(std::vector<double> widths);
@@ -45,5 +45,10 @@ void alignLoneBlocks(layered::Input& input, std::string_view group);
 
 // bands.cpp. Arranges a figure with too few calls for layers; see arrangeParts().
 ArrangedParts arrangeInBands(const PartBlocks& blocks);
+
+// figure_foot.cpp. Returns a foot as wide as the page, below `layers`. Only the boxes and routes of
+// parts with `atFoot` are set. The parts without a call may move up into a free lower corner of
+// `layers`.
+ArrangedParts footOf(const PartBlocks& blocks, const ArrangedParts& layers = {});
 
 } // namespace maqueta::diagram

@@ -3,8 +3,6 @@
 #include "api/view/manifests.h"
 #include "application/figure/side_file.h"
 #include "base/strings.h"
-#include "diagram/figure/corrected/corrected_parts.h"
-#include "picture/words/workload_trouble.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -33,7 +31,7 @@ public:
         // A name on a line with two heads would seem to be that of both calls.
         for (FigureCall& call : out_.calls)
             if (call.edge && graph_.edges[*call.edge].label.empty() &&
-                !isWayIn(out_.parts[call.from]) && hasTwoHeads(out_, call))
+                !isWayIn(out_.parts[call.from]) && hasCall(out_, call.to, call.from))
                 call.paths.clear();
         for (std::size_t problem = 0; problem < graph_.problems.size(); ++problem)
             addProblem(problem);
@@ -124,11 +122,7 @@ private:
         describeKind(plan, part);
         if (application::isKnownStore(node))
             part.role = application::isQueue(node) ? Role::Queue : Role::Store;
-        if (node.podLabels()) {
-            describePods(part);
-            describePorts(part);
-            describeVolumes(part);
-        }
+        if (node.podLabels()) addWorkloadFacts(survey_, part);
         addServicesOf(plan);
     }
 
@@ -181,6 +175,11 @@ private:
         home_[plan.key] = *apiServer_;
     }
 
+    bool hasSavedEntry(const application::Node& node) const {
+        const auto& side = survey_.options().sideFile;
+        return side && side->layout.boxes.contains(application::entryIdOf(node.id).text());
+    }
+
     // Some applications open a node port for every Service. A saved figure keeps their boxes.
     bool isSpareNodePort(const application::Node& service) const {
         constexpr std::ptrdiff_t mostBoxes = 3;
@@ -188,9 +187,7 @@ private:
             return node.as<application::Service>() &&
                    node.as<application::Service>()->type == "NodePort";
         };
-        const auto& side = survey_.options().sideFile;
-        if (side && side->layout.boxes.contains(application::entryIdOf(service.id).text()))
-            return false;
+        if (hasSavedEntry(service)) return false;
 
         return isAsked(service.id) && std::ranges::count_if(graph_.nodes, isNodePort) > mostBoxes;
     }
@@ -213,84 +210,14 @@ private:
         }
     }
 
-    void describePods(FigurePart& part) const {
-        const ObjectId& id = part.node->id;
-        const auto* workload = part.node->as<application::Workload>();
-        part.pods = workload ? workload->replicas.value_or(1) : 1;
-        if (cluster::runsOnEachNode(id.kind))
-            part.facts.push_back(survey_.say({MAQUETA_TEXT("Board", "one pod per node")}));
-        for (const std::size_t edge : survey_.to(id, EdgeType::Scales)) {
-            const auto* scaler =
-                graph_.find(graph_.edges[edge].from)->as<application::Autoscaler>();
-            part.pods = std::max(part.pods, scaler->least);
-            part.facts.push_back(survey_.say({MAQUETA_TEXT("Board", "{least} to {most} pods"),
-                                              {{"least", std::to_string(scaler->least)},
-                                               {"most", std::to_string(scaler->most)}}}));
-        }
-
-        // A run that only tried the manifests out says nothing of how many nodes there are.
-        if (const auto tally = survey_.tallyOf(id)) {
-            if (survey_.options().hueOf) part.pods = tally->wanted;
-            part.unready = std::min(part.pods, tally->wanted - tally->ready);
-        }
-
-        if (const cluster::Trouble* trouble = survey_.troubleOf(id);
-            trouble && cluster::isFailure(*trouble)) {
-            part.broken = true;
-            const bool some = part.unready > 0 && part.unready < part.pods;
-            part.facts.insert(part.facts.begin(),
-                              (some ? std::to_string(part.unready) + ' ' : "") + trouble->word);
-        }
-    }
-
-    void describePorts(FigurePart& part) const {
-        for (const std::size_t edge : survey_.to(part.node->id, EdgeType::Selects)) {
-            const auto* service = graph_.find(graph_.edges[edge].from)->as<application::Service>();
-            if (!service || service->ports.empty()) continue;
-
-            // A port that is reachable from outside the cluster matters most.
-            if (part.ports.empty() || service->type != "ClusterIP")
-                part.firstPort = service->ports.front().port;
-            for (const application::ServicePort& port : service->ports)
-                part.ports.insert(port.port);
-        }
-    }
-
-    void describeVolumes(FigurePart& part) const {
-        const ObjectId& id = part.node->id;
-        const auto* workload = part.node->as<application::Workload>();
-        if (!workload) return;
-
-        std::int64_t perPod = 0;
-        std::int64_t shared = 0;
-        for (const application::ClaimTemplate& claim : workload->claimTemplates)
-            perPod += claim.bytes;
-        std::set<ObjectId> counted(workload->madeClaims.begin(), workload->madeClaims.end());
-        for (const std::size_t edge : survey_.from(id, EdgeType::Uses))
-            if (const auto* claim = graph_.find(graph_.edges[edge].to)->as<application::Claim>();
-                claim && counted.insert(graph_.edges[edge].to).second &&
-                usersOf(graph_.edges[edge].to).size() < 2)
-                shared += claim->bytes;
-        part.hasBytesPerPod = shared == 0;
-        part.bytes = shared == 0 ? perPod : shared + perPod * part.pods;
-    }
-
-    // Returns the edges by which workloads use the claim.
-    std::map<ObjectId, std::size_t> usersOf(const ObjectId& claim) const {
-        std::map<ObjectId, std::size_t> users;
-        for (const std::size_t edge : survey_.to(claim, EdgeType::Uses))
-            if (graph_.find(graph_.edges[edge].from)->podLabels())
-                users.emplace(graph_.edges[edge].from, edge);
-        return users;
-    }
-
     // A claim that several workloads mount is one box, with a line from each.
     void addSharedClaims() {
         for (const application::Node& node : graph_.nodes) {
             const auto* claim = node.as<application::Claim>();
-            if (!claim || usersOf(node.id).size() < 2) continue;
+            if (!claim) continue;
+            const auto users = usersOfClaim(survey_, node.id);
+            if (users.size() < 2) continue;
 
-            const auto users = usersOf(node.id);
             const std::string group = out_.parts[home_.at(users.begin()->first.text())].group;
             add({.key = node.id.text(),
                  .role = Role::Store,
@@ -325,7 +252,6 @@ private:
     // A figure that was saved with a box for each keeps them.
     bool hasTooManyIngresses() const {
         constexpr std::size_t mostBoxes = 3;
-        const auto& side = survey_.options().sideFile;
         std::map<std::string, std::set<std::vector<std::string>>> hostsByNamespace;
         std::size_t most = 0, saved = 0;
         for (const application::Node& node : graph_.nodes) {
@@ -334,8 +260,7 @@ private:
             auto& hosts = hostsByNamespace[node.id.ns];
             if (!hosts.insert(node.as<application::Router>()->hosts).second) continue;
             most = std::max(most, hosts.size());
-            if (side && side->layout.boxes.contains(application::entryIdOf(node.id).text()))
-                ++saved;
+            if (hasSavedEntry(node)) ++saved;
         }
         return most > mostBoxes && saved <= hostsByNamespace.size();
     }
@@ -350,15 +275,14 @@ private:
                    (joinsIngresses_ || part.node->as<application::Router>()->hosts == router.hosts);
         });
         if (same == out_.parts.end()) {
-            const std::string more =
-                router.hosts.size() > 1 ? " +" + std::to_string(router.hosts.size() - 1) : "";
             const bool anyHost = router.hosts.empty() || router.hosts.front() == "*";
             add({.key = plan.key,
                  .role = Role::Entry,
                  .node = &node,
                  .group = plan.group,
                  .name = node.id.kind,
-                 .facts = {anyHost ? node.id.name : router.hosts.front() + more}});
+                 .facts = {anyHost ? node.id.name
+                                   : firstAndCount(router.hosts.front(), router.hosts.size())}});
             same = std::prev(out_.parts.end());
         } else {
             same->services.push_back(&node);
@@ -401,7 +325,7 @@ private:
         for (const application::Node* other : entry.services)
             for (const std::string& host : other->as<application::Router>()->hosts)
                 hosts.insert(host);
-        return *hosts.begin() + (hosts.size() > 1 ? " +" + std::to_string(hosts.size() - 1) : "");
+        return firstAndCount(*hosts.begin(), hosts.size());
     }
 
     void addMissing(const Plan& plan) {

@@ -41,7 +41,7 @@ struct FigurePart {
     bool keepsLines = false;
     bool hasCounts = false;  // Its facts count or name calls, so it always shows them.
     bool lacksLines = false; // Some of its calls are only counted.
-    bool atFoot = false;     // Stands in a frame below the layers; see figure_foot.h.
+    bool atFoot = false;     // Stands in a frame below the layers; see figure_foot.cpp.
 };
 
 struct FigureCall {
@@ -85,16 +85,33 @@ inline bool holdsData(const FigurePart& part) {
     return part.role == FigurePart::Role::Store || part.role == FigurePart::Role::Queue;
 }
 
-// Whether the figure also has the opposite call.
-inline bool hasTwoHeads(const FigureParts& figure, const FigureCall& call) {
-    return std::ranges::any_of(figure.calls, [&](const FigureCall& back) {
-        return back.from == call.to && back.to == call.from;
-    });
+inline bool hasLine(const FigureParts& figure, std::size_t part) {
+    return std::ranges::any_of(
+        figure.calls, [&](const FigureCall& call) { return call.from == part || call.to == part; });
+}
+
+inline bool hasCall(const FigureParts& figure, std::size_t from, std::size_t to) {
+    return std::ranges::any_of(
+        figure.calls, [&](const FigureCall& call) { return call.from == from && call.to == to; });
+}
+
+// Returns "a +2" for three things of which "a" is the first, and "a" for one.
+inline std::string firstAndCount(const std::string& first, std::size_t count) {
+    return count > 1 ? first + " +" + std::to_string(count - 1) : first;
 }
 
 // Returns the call between two parts, and adds it first if it is missing.
 FigureCall& callBetween(FigureParts& figure, std::size_t from, std::size_t to);
 FigureParts partsOf(const Survey& survey);
+
+// workload_facts.cpp. Gives a part that runs pods their number, its ports and its volumes.
+void addWorkloadFacts(const Survey& survey, FigurePart& part);
+// Returns the edges by which workloads use the claim.
+std::map<application::ObjectId, std::size_t> usersOfClaim(const Survey& survey,
+                                                          const application::ObjectId& claim);
+
+// corrected/corrected_parts.cpp. Applies the side file, if there is one.
+void correctParts(const Survey& survey, FigureParts& figure);
 
 // folded_parts.cpp. Removes the parts that are marked, with their calls.
 void eraseParts(FigureParts& figure, const std::vector<bool>& marked);

@@ -112,8 +112,7 @@ private:
         std::set<std::string> targets;
         for (const FigureCall& call : counted_)
             if (call.from == index) targets.insert(parts_[call.to].name);
-        if (!targets.empty() && !base::findBy(figure_.calls, &FigureCall::from, index) &&
-            !base::findBy(figure_.calls, &FigureCall::to, index))
+        if (!targets.empty() && !hasLine(figure_, index))
             parts_[index].facts.push_back(survey_.say({MAQUETA_TEXT("Board", "calls {parts}"),
                                                        {{"parts", base::joined(targets, ", ")}}}));
     }

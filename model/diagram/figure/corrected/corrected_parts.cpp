@@ -1,7 +1,8 @@
-#include "diagram/figure/corrected/corrected_parts.h"
-
+// Applies the user's corrections from a side file to the boxes and arrows of a figure. Corrections
+// that concern objects have already been applied to the graph.
 #include "application/figure/corrections.h"
 #include "base/strings.h"
+#include "diagram/figure/parts.h"
 #include "picture/indices.h"
 
 namespace maqueta::diagram {
@@ -149,14 +150,8 @@ private:
         part.role = shapeOfRole(role);
         part.keepsLines = true;
         part.isHub = false;
-        figure_.knowsCalls = figure_.knowsCalls || hasLine(part);
-    }
-
-    // Bands have lines only along the way in, which another role may break.
-    bool hasLine(const FigurePart& part) const {
-        const auto index = std::size_t(&part - figure_.parts.data());
-        return base::findBy(figure_.calls, &FigureCall::from, index) ||
-               base::findBy(figure_.calls, &FigureCall::to, index);
+        // Bands have lines only along the way in, which another role may break.
+        if (hasLine(figure_, std::size_t(&part - figure_.parts.data()))) figure_.knowsCalls = true;
     }
 
     const Survey& survey_;

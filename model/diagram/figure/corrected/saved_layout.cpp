@@ -1,7 +1,6 @@
 #include "diagram/figure/corrected/saved_layout.h"
 
 #include "diagram/application/text_layout.h"
-#include "diagram/figure/corrected/saved_places.h"
 #include "diagram/figure/part_blocks.h"
 #include "picture/indices.h"
 
@@ -103,12 +102,9 @@ public:
     SavedArranger(const FigureParts& figure, const SavedLayout& saved, const Survey& survey)
         : PartBlocks(figure, wordsAsSaved(saved, survey), survey, false)
         , saved_(saved)
-        , input_(inputOf(cluster::allIndices(figure.parts.size()),
-                         cluster::allIndices(figure.calls.size()))) {
+        , input_(inputOf(cluster::allIndices(figure.parts.size()))) {
         for (std::size_t p = 0; p < figure.parts.size(); ++p)
             input_.blocks[p].key = savedNameOf(figure.parts[p]);
-        for (const auto& [key, title] : figure.frames)
-            input_.groups.push_back({key, labelWidth(title, figureBold) + 22, 28});
         // A name needs a stretch of its own.
         for (std::size_t c = 0; c < figure.calls.size(); ++c)
             if (!figure.calls[c].label.empty()) input_.links[c].style = -1 - int(c);
@@ -162,19 +158,14 @@ private:
                    : Road();
     }
 
-    bool hasCall(std::size_t from, std::size_t to) const {
-        return from == to || std::ranges::any_of(figure_.calls, [&](const FigureCall& call) {
-                   return call.from == from && call.to == to;
-               });
-    }
-
     // A shared track says that each calls each, which a removed call makes false.
     bool misleads(std::size_t call) const {
         const FigureCall& own = figure_.calls[call];
-        for (std::size_t c = 0; c < figure_.calls.size(); ++c)
-            if (sharesStretch(placement_.roads[call], placement_.roads[c]) &&
-                !hasCall(own.from, figure_.calls[c].to))
-                return true;
+        for (std::size_t c = 0; c < figure_.calls.size(); ++c) {
+            const std::size_t to = figure_.calls[c].to;
+            if (!sharesStretch(placement_.roads[call], placement_.roads[c])) continue;
+            if (to != own.from && !hasCall(figure_, own.from, to)) return true;
+        }
         return false;
     }
 

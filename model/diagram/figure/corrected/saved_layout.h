@@ -21,4 +21,12 @@ ArrangedParts arrangeAsSaved(const FigureParts& figure, const application::Saved
                              const Survey& survey);
 Says wordsAsSaved(const application::SavedLayout& saved, const Survey& survey);
 
+// saved_places.cpp. Each block's key names its saved box, and its size is a minimum. No lines are
+// routed.
+layered::Placement placeAsSaved(const layered::Input& input, const application::SavedLayout& saved);
+
+// window_arrangement.cpp. Returns an empty layout if LayoutOptions::arrangement is empty, or does
+// not fit the page.
+application::SavedLayout layoutOfArrangement(const FigureParts& whole, const Survey& survey);
+
 } // namespace maqueta::diagram

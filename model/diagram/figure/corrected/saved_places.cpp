@@ -1,5 +1,6 @@
-#include "diagram/figure/corrected/saved_places.h"
-
+// Puts boxes and frames where a side file has them. A box moves only if it is new, has grown into
+// another, or has joined a group whose frame would cover others.
+#include "diagram/figure/corrected/saved_layout.h"
 #include "picture/indices.h"
 
 #include <algorithm>

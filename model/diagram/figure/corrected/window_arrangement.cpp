@@ -1,5 +1,5 @@
-#include "diagram/figure/corrected/window_arrangement.h"
-
+// Makes a figure's first layout from the user's arrangement in the window. The window's cards are
+// larger than a figure's boxes, so only their order is kept: the same columns and the same rows.
 #include "diagram/figure/corrected/saved_layout.h"
 #include "picture/indices.h"
 
