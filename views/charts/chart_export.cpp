@@ -3,7 +3,6 @@
 #include "base/csv.h"
 #include "diagram/export/outline.h"
 #include "views/charts/chart_painter.h"
-#include "views/charts/lane_labels.h"
 #include "views/export/sheets.h"
 #include "views/style/texts.h"
 

@@ -1,8 +1,5 @@
 #include "views/charts/chart_painter.h"
 
-#include "views/charts/lane_labels.h"
-#include "views/charts/lane_plot.h"
-
 #include <cmath>
 
 namespace maqueta::views {

@@ -1,6 +1,5 @@
-#include "views/charts/lane_labels.h"
-
-#include "views/charts/lane_plot.h"
+// The words of one lane. Lines and areas are labelled where they are, so there is no legend.
+#include "views/charts/chart_painter.h"
 
 #include <algorithm>
 

@@ -1,4 +1,6 @@
-#include "views/charts/lane_plot.h"
+// The lines and areas of one lane, drawn by Qt Charts. Its own labels are off: they would give each
+// lane another left edge, and read people's names as HTML.
+#include "views/charts/chart_painter.h"
 
 #include <QAreaSeries>
 #include <QChart>

@@ -18,16 +18,17 @@ int append(GifFileType* gif, const GifByteType* bytes, int size) {
     return size;
 }
 
+const QRgb* pixelsInRow(const QImage& image, int y) {
+    return reinterpret_cast<const QRgb*>(image.constScanLine(y));
+}
+
 // The smallest rectangle outside of which both are the same; empty when they are the same.
 QRect changedIn(const QImage& before, const QImage& after) {
-    const auto line = [](const QImage& image, int y) {
-        return reinterpret_cast<const QRgb*>(image.constScanLine(y));
-    };
     const int width = after.width();
     QRect changed;
     for (int y = 0; y < after.height(); ++y) {
-        const QRgb* a = line(before, y);
-        const QRgb* b = line(after, y);
+        const QRgb* a = pixelsInRow(before, y);
+        const QRgb* b = pixelsInRow(after, y);
         const auto [left, unused] = std::mismatch(a, a + width, b);
         if (left == a + width) continue;
         int right = width - 1;
@@ -86,11 +87,8 @@ std::vector<QRgb> palette(const std::unordered_map<QRgb, int>& counts) {
 // Calls `use` with the colour, the place and the length of each run of pixels that have changed.
 void forEachChangedRun(const QImage& image, const QImage& before, QRect area, const auto& use) {
     for (int y = 0; y < area.height(); ++y) {
-        const auto lineOf = [&](const QImage& one) {
-            return reinterpret_cast<const QRgb*>(one.constScanLine(area.y() + y)) + area.x();
-        };
-        const QRgb* line = lineOf(image);
-        const QRgb* old = before.isNull() ? nullptr : lineOf(before);
+        const QRgb* line = pixelsInRow(image, area.y() + y) + area.x();
+        const QRgb* old = before.isNull() ? nullptr : pixelsInRow(before, area.y() + y) + area.x();
 
         for (int x = 0; x < area.width();) {
             if (old && old[x] == line[x]) {
@@ -173,7 +171,7 @@ private:
     }
     bool writePending() {
         if (pending_.isEmpty()) return true;
-        const Indexed part = indexed(shown_, written_, pending_);
+        Indexed part = indexed(shown_, written_, pending_); // libgif may write into it
         written_ = shown_;
         GraphicsControlBlock control{};
         control.DisposalMode = DISPOSE_DO_NOT;
@@ -187,11 +185,9 @@ private:
                     EGifPutImageDesc(gif_, pending_.x(), pending_.y(), pending_.width(),
                                      pending_.height(), false, map) != GIF_ERROR;
         GifFreeMapObject(map);
-        std::vector<GifByteType> line;
         for (int y = 0; good && y < pending_.height(); ++y) {
-            const auto from = part.pixels.begin() + std::ptrdiff_t(y) * pending_.width();
-            line.assign(from, from + pending_.width()); // libgif may write into it
-            good = EGifPutLine(gif_, line.data(), pending_.width()) != GIF_ERROR;
+            GifByteType* line = part.pixels.data() + std::ptrdiff_t(y) * pending_.width();
+            good = EGifPutLine(gif_, line, pending_.width()) != GIF_ERROR;
         }
         lasts_ = 0;
         pending_ = {};

@@ -61,7 +61,6 @@ std::string glyphPathData(const std::string& kind) {
     return data.toStdString();
 }
 
-// As an outline is asked for it: a process by its machine.
 // As document::fromFileContent() would open the picture: what is packed has limits, and so have
 // documents.
 base::Status opensAgain(const std::string& picture, const std::string& path) {
@@ -104,17 +103,16 @@ QByteArray renderPdf(const Frame& frame, const PictureOptions& options, const Pr
     return Sheets(frame, options, progress).pdf(progress);
 }
 
-Encoded renderPng(const Frame& frame, const PictureOptions& options, const Progress& progress) {
-    Sheets sheets(frame, options, progress);
+Encoded encodePng(const ExportSource& source, const PictureOptions& options,
+                  const Progress& progress) {
+    Sheets sheets(source.frame, options, progress);
     if (const QString why = whyNoImage(sheets, options.pixelRatio); !why.isEmpty())
         return {.why = why};
     const QImage image = sheets.image(options.pixelRatio, progress);
     if (image.isNull()) return {};
-    QByteArray bytes;
-    QBuffer buffer(&bytes);
-    buffer.open(QIODevice::WriteOnly);
-    if (!image.save(&buffer, "PNG")) return {.why = tooManyPixels(image.size())};
-    return {bytes};
+    QBuffer png;
+    if (!image.save(&png, "PNG")) return {.why = tooManyPixels(image.size())};
+    return {png.data()};
 }
 
 diagram::Outline renderOutline(const Frame& frame, const PictureOptions& options) {
@@ -149,9 +147,8 @@ QByteArray writeText(const ExportSource& source, const PictureOptions& options,
 ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& options,
                             PictureFormat format, const QString& path, FileWriter replace,
                             const Progress& progress) {
-    using Kind = ExportOutcome::Kind;
     if (const QString why = whyEmpty(source.frame, options); !why.isEmpty())
-        return {Kind::Failed, ExportText::tr("%1 is not written: %2").arg(shownPath(path), why)};
+        return notWritten(path, why);
 
     bool left = false;
     const Progress asked = [&](double part) {
@@ -159,17 +156,14 @@ ExportOutcome exportPicture(const ExportSource& source, const PictureOptions& op
         return !left;
     };
     auto [bytes, why] = infoOf(format).write(source, options, asked);
-    if (!asked(1)) return {Kind::Cancelled};
-    if (bytes.isEmpty() && why.isEmpty()) why = nothingChosen();
-    if (!why.isEmpty())
-        return {Kind::Failed, ExportText::tr("%1 is not written: %2").arg(shownPath(path), why)};
+    if (!asked(1)) return {ExportOutcome::Kind::Cancelled};
+    if (bytes.isEmpty() || !why.isEmpty()) return notWritten(path, why);
+
     QString remark;
     if (const std::string inside = source.embedded(options.embedding);
         infoOf(format).opens && !inside.empty())
         remark = addDocument(bytes, format, inside, path);
-    ExportOutcome outcome = writeFile(path, bytes, replace);
-    if (outcome.kind == Kind::Done) outcome.why = remark;
-    return outcome;
+    return writeFile(path, bytes, replace, remark);
 }
 
 QString addDocument(QByteArray& bytes, PictureFormat format, const std::string& inside,
@@ -216,10 +210,17 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
     return lines.join('\n');
 }
 
-ExportOutcome writeFile(const QString& path, const QByteArray& bytes, FileWriter replace) {
+ExportOutcome notWritten(const QString& path, const QString& why) {
+    return {ExportOutcome::Kind::Failed,
+            ExportText::tr("%1 is not written: %2")
+                .arg(shownPath(path), why.isEmpty() ? nothingChosen() : why)};
+}
+
+ExportOutcome writeFile(const QString& path, const QByteArray& bytes, FileWriter replace,
+                        const QString& remark) {
     const base::Status written =
         replace(path.toStdString(), {bytes.constData(), std::size_t(bytes.size())});
-    if (written) return {};
+    if (written) return {.why = remark};
     return {ExportOutcome::Kind::Failed, ExportText::tr("%1 cannot be written: %2")
                                              .arg(shownPath(path), reasonText(written.error()))};
 }

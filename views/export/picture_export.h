@@ -73,7 +73,8 @@ QByteArray renderSvg(const Frame& frame, const PictureOptions& options,
                      const Progress& progress = {});
 QByteArray renderPdf(const Frame& frame, const PictureOptions& options,
                      const Progress& progress = {});
-Encoded renderPng(const Frame& frame, const PictureOptions& options, const Progress& progress);
+Encoded encodePng(const ExportSource& source, const PictureOptions& options,
+                  const Progress& progress);
 diagram::Outline renderOutline(const Frame& frame, const PictureOptions& asked);
 // Returns the file of a text format. It is empty when nothing of what was asked for is there.
 QByteArray writeText(const ExportSource& source, const PictureOptions& options,
@@ -84,7 +85,10 @@ QString leftOutText(const Frame& frame, const PictureOptions& options, PictureFo
 // stay as they are, and the result says why.
 QString addDocument(QByteArray& bytes, PictureFormat format, const std::string& inside,
                     const QString& path);
-// Tells a failure in words for the person who asked.
-ExportOutcome writeFile(const QString& path, const QByteArray& bytes, FileWriter replace);
+// Tells a failure in words for the person who asked, and else the remark.
+ExportOutcome writeFile(const QString& path, const QByteArray& bytes, FileWriter replace,
+                        const QString& remark = {});
+// Without a reason, it says that nothing of what was asked for is there.
+ExportOutcome notWritten(const QString& path, const QString& why = {});
 
 } // namespace maqueta::views

@@ -24,11 +24,6 @@ Encoded encodePdf(const ExportSource& source, const PictureOptions& options,
     return {renderPdf(source.frame, options, progress)};
 }
 
-Encoded encodePng(const ExportSource& source, const PictureOptions& options,
-                  const Progress& progress) {
-    return renderPng(source.frame, options, progress);
-}
-
 // A film is written frame by frame (film_writer.h), or step by step (web/web_page.h).
 Encoded refuseFilm(const ExportSource&, const PictureOptions&, const Progress&) {
     return {.why = ExportText::tr("an animation is not a single picture")};
@@ -60,39 +55,33 @@ constexpr FormatInfo formatTable[] = {
     {.format = Svg,
      .write = encodeSvg,
      .name = "svg",
-     .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Vector picture (SVG)"),
      .opens = true},
     {.format = Pdf,
      .write = encodePdf,
      .name = "pdf",
-     .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Page (PDF)")},
     {.format = Png,
      .write = encodePng,
      .name = "png",
-     .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Pixel picture (PNG)"),
      .pixels = true,
      .opens = true},
     {.format = Gif,
      .write = refuseFilm,
      .name = "gif",
-     .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Animation (GIF)"),
      .nature = Nature::Film,
      .pixels = true},
     {.format = Webm,
      .write = refuseFilm,
      .name = "webm",
-     .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Video (WebM)"),
      .nature = Nature::Film,
      .pixels = true},
     {.format = Mp4,
      .write = refuseFilm,
      .name = "mp4",
-     .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Video (MP4)"),
      .nature = Nature::Film,
      .pixels = true},
@@ -106,7 +95,6 @@ constexpr FormatInfo formatTable[] = {
     {.format = DrawIo,
      .write = encodeOutline<diagram::writeDrawIo>,
      .name = "drawio",
-     .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "Shapes to edit (draw.io)"),
      .nature = Nature::Outline},
     {.format = Mermaid,
@@ -124,7 +112,6 @@ constexpr FormatInfo formatTable[] = {
     {.format = Json,
      .write = encodeBoard,
      .name = "json",
-     .otherEnd = nullptr,
      .says = QT_TRANSLATE_NOOP("ExportText", "The application as data (JSON)"),
      .nature = Nature::Outline},
     {.format = Yaml,
@@ -140,19 +127,19 @@ bool isWritten(const FormatInfo& info) {
     return info.nature != Nature::Film || !info.pixels || canFilm(info.format);
 }
 
-QString endingsOf(const std::vector<FormatInfo>& formats) {
+QString endingsOf(const auto& isWanted) {
     QStringList endings;
-    for (const FormatInfo& info : formats) endings << '.' + QLatin1String(info.name);
+    for (const FormatInfo& info : formatTable)
+        if (isWanted(info)) endings << '.' + QLatin1String(info.name);
     if (endings.size() < 2) return endings.value(0);
     const QString last = endings.takeLast();
     return ExportText::tr("%1 or %2").arg(endings.join(", "), last);
 }
 
 QString filmEndingsText(bool written) {
-    std::vector<FormatInfo> films;
-    for (const FormatInfo& info : formatTable)
-        if (info.nature == Nature::Film && isWritten(info) == written) films.push_back(info);
-    return endingsOf(films);
+    return endingsOf([&](const FormatInfo& info) {
+        return info.nature == Nature::Film && isWritten(info) == written;
+    });
 }
 
 } // namespace
@@ -182,8 +169,7 @@ QString filmsLeftOutText() {
 }
 
 const FormatInfo& infoOf(PictureFormat format) {
-    return *std::find_if(std::begin(formatTable), std::end(formatTable),
-                         [&](const FormatInfo& info) { return info.format == format; });
+    return *std::ranges::find(formatTable, format, &FormatInfo::format);
 }
 
 const FormatInfo* formatOfFile(const QString& path) {
@@ -196,7 +182,7 @@ const FormatInfo* formatOfFile(const QString& path) {
 }
 
 QString endingsText() {
-    return endingsOf(pictureFormats());
+    return endingsOf(isWritten);
 }
 
 } // namespace maqueta::views

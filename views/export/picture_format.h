@@ -47,10 +47,10 @@ using FormatWriter = Encoded(const ExportSource&, const PictureOptions&, const P
 
 struct FormatInfo {
     PictureFormat format;
-    FormatWriter& write;  // It is a reference, so a row without it does not compile.
-    const char* name;     // of the settings, and the ending that files get: "svg"
-    const char* otherEnd; // that is understood, too; null = none
-    const char* says;     // for people, to be translated in the context ExportText
+    FormatWriter& write;            // It is a reference, so a row without it does not compile.
+    const char* name;               // of the settings, and the ending that files get: "svg"
+    const char* otherEnd = nullptr; // that is understood, too; null = none
+    const char* says;               // for people, to be translated in the context ExportText
     Nature nature = Nature::Drawn;
     bool pixels = false; // made of pixels: it has a scale
     bool opens = false;  // a document has room in it

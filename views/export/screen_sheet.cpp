@@ -9,8 +9,6 @@
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
-#include <QScopeGuard>
-
 #include <cmath>
 
 namespace maqueta::views {
@@ -107,22 +105,22 @@ public:
         Drawing d(painter, look);
         drawCode(d);
 
-        // An animation runs at changing speeds, so it shows the model's time.
         constexpr double clockRoom = 72;
+        const QRectF strip(0, above_.bottom(), size_.width(), size_.height() - above_.bottom());
+        if (hasStrip_) {
+            d.box(strip, 0, d(Tone::Panel));
+            d.stroke(polyline({strip.topLeft(), strip.topRight()}), d(Tone::Line), 1);
+            drawCaption(d, frame_.caption,
+                        strip.adjusted(22, 0, options_.film ? -clockRoom - 8 : -22, -3));
+        } else if (!options_.transparent) {
+            painter.fillRect(strip, d(Tone::Canvas));
+        }
+
+        // An animation runs at changing speeds, so it shows the model's time.
         const Words clock{.px = 14, .ink = d(Tone::InkSoft), .align = Qt::AlignRight, .mono = true};
         const QPointF clockAt(size_.width() - 12, hasStrip_ ? (above_.bottom() + size_.height()) / 2
                                                             : size_.height() - 12);
-        const auto drawClock = qScopeGuard([&] {
-            if (options_.film) d.label(clockAt, clockLabel(frame_.picture->now, 1), clock);
-        });
-        const QRectF strip(0, above_.bottom(), size_.width(), size_.height() - above_.bottom());
-        if (!hasStrip_ && !options_.transparent) painter.fillRect(strip, d(Tone::Canvas));
-        if (!hasStrip_) return true;
-
-        d.box(strip, 0, d(Tone::Panel));
-        d.stroke(polyline({strip.topLeft(), strip.topRight()}), d(Tone::Line), 1);
-        drawCaption(d, frame_.caption,
-                    strip.adjusted(22, 0, options_.film ? -clockRoom - 8 : -22, -3));
+        if (options_.film) d.label(clockAt, clockLabel(frame_.picture->now, 1), clock);
         return true;
     }
 

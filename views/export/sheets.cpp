@@ -91,10 +91,9 @@ QByteArray withoutTimeStamps(QByteArray pdf) {
 
 } // namespace
 
-Sheets::Sheets(const Frame& frame, const PictureOptions& wanted, const Progress& progress)
-    : options_(wanted), title_(ExportText::tr("A Kubernetes cluster")) {
+Sheets::Sheets(const Frame& frame, const PictureOptions& options, const Progress& progress)
+    : options_(options), title_(ExportText::tr("A Kubernetes cluster")) {
     if (!frame.picture) return;
-    const PictureOptions& options = options_;
     if (options.figure && options.figure->kind == Figure::Storyboard && !options.figure->storyboard)
         return;
     if (options.figure) {
@@ -231,8 +230,7 @@ QByteArray Sheets::svg(const Progress& progress) {
     if (pages_.empty()) return {};
     // Qt takes the size in whole dots, and those of a figure are hundredths of a millimetre.
     const int resolution = options_.figure ? qRound(100 * millimetresAnInch) : screenDotsAnInch;
-    QByteArray bytes;
-    QBuffer buffer(&bytes);
+    QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
     {
         QSvgGenerator generator;
@@ -245,7 +243,7 @@ QByteArray Sheets::svg(const Progress& progress) {
         if (!drawAll(painter, progress)) return {};
     }
     // Not every version of Qt escapes the title.
-    return withFallbackFonts(withTextLengths(bytes))
+    return withFallbackFonts(withTextLengths(buffer.data()))
         .replace("<title>-</title>", "<title>" + title_.toHtmlEscaped().toUtf8() + "</title>");
 }
 
@@ -254,8 +252,7 @@ QByteArray Sheets::pdf(const Progress& progress) {
     // Qt writes the fonts in the order of a hash table. Tables that exist keep their own seed.
     QHashSeed::setDeterministicGlobalSeed();
     const auto randomAgain = qScopeGuard(QHashSeed::resetRandomGlobalSeed);
-    QByteArray bytes;
-    QBuffer buffer(&bytes);
+    QBuffer buffer;
     buffer.open(QIODevice::WriteOnly);
     {
         QPdfWriter writer(&buffer);
@@ -273,7 +270,7 @@ QByteArray Sheets::pdf(const Progress& progress) {
             if (!drawPage(i, painter, progress)) return {};
         }
     }
-    return withoutTimeStamps(bytes);
+    return withoutTimeStamps(buffer.data());
 }
 
 } // namespace maqueta::views

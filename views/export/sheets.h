@@ -18,7 +18,7 @@ namespace maqueta::views {
 class Sheets {
 public:
     // Only the first sheets are there when `progress` cancelled the work.
-    Sheets(const Frame& frame, const PictureOptions& wanted, const Progress& progress = {});
+    Sheets(const Frame& frame, const PictureOptions& options, const Progress& progress = {});
     // `pages` are measured in the units of a figure.
     Sheets(QString title, std::vector<std::unique_ptr<Sheet>> pages);
 
@@ -26,7 +26,6 @@ public:
     const QString& title() const { return title_; }
     void keepFirst();
     const Sheet& first() const { return *pages_.front(); }
-    std::vector<SpokenPart> spoken() const { return pages_.front()->spoken(); }
     // Returns the size of the largest sheet.
     QSizeF millimetres() const;
     // Tells where a figure is not one page of the size that was asked for. It is empty otherwise.

@@ -33,12 +33,12 @@ FigurePage::FigurePage(const Look& look, FigureDrawing drawing, const FigureWord
     , wordsScale_(wordsScaleFor(drawing_.bounds, infoOf(options.figure->page)))
     , size_(pageWidthFor(drawing_.bounds, infoOf(options.figure->page)),
             infoOf(options.figure->page).height)
-    , title_(look, words.title, {.px = 20, .weight = semiBold, .ink = look(Tone::Ink)},
-             (size_.width() - 2 * margin_) / wordsScale_)
+    , wordsWidth_((size_.width() - 2 * margin_) / wordsScale_)
+    , title_(look, words.title, {.px = 20, .weight = semiBold, .ink = look(Tone::Ink)}, wordsWidth_)
     , counts_(look, options.legend ? words.counts : QString(), {.ink = look(Tone::InkSoft)},
-              (size_.width() - 2 * margin_) / wordsScale_)
+              wordsWidth_)
     , legend_(look, options.legend ? drawing_.signs : std::vector<CanvasSign>(), words,
-              (size_.width() - 2 * margin_) / wordsScale_) {
+              wordsWidth_) {
     const double around = 2 * margin_ + headHeight() + legendHeight();
     const QSizeF own = drawing_.bounds.size();
     // No text may shrink below its size on paper, so then even a slide grows.
@@ -93,8 +93,7 @@ void FigurePage::drawWords(QPainter& painter) const {
     title_.draw(d, {0, 0});
     counts_.draw(d, {0, title_.height()});
     if (!number_.isEmpty())
-        d.text({(size_.width() - 2 * margin_) / wordsScale_, 13}, number_,
-               {.ink = look_(Tone::InkSoft), .align = Qt::AlignRight});
+        d.text({wordsWidth_, 13}, number_, {.ink = look_(Tone::InkSoft), .align = Qt::AlignRight});
 
     moveTo({margin_, size_.height() - margin_ - legend_.height() * wordsScale_}, wordsScale_);
     if (legendHeight() > 0 && !slide_)

@@ -45,6 +45,7 @@ private:
     double margin_;
     double wordsScale_; // Of the head and the legend.
     QSizeF size_;
+    double wordsWidth_; // Before they are scaled.
     Paragraph title_;
     Paragraph counts_;
     FigureLegend legend_;

@@ -149,12 +149,12 @@ QStringList podTroubles(const Frame& frame) {
                                        ", " + toQString(pod.workload));
     }
     // A controller or an autoscaler can fail while no pod does.
-    const auto tell = [&](const application::ObjectId& id, const cluster::Trouble& trouble) {
+    for (const cluster::WorkloadPicture& w : frame.picture->workloads) {
+        const application::ObjectId id{w.kindName(), w.ns, w.name};
+        const cluster::Trouble trouble = troubleOfWorkload(*frame.picture, w, {});
         if (cluster::isFailure(trouble) && (!board || graph.find(id)) && told.insert(id).second)
             lines << troubleOf(id.name, trouble.plain);
-    };
-    for (const cluster::WorkloadPicture& w : frame.picture->workloads)
-        tell({w.kindName(), w.ns, w.name}, troubleOfWorkload(*frame.picture, w, {}));
+    }
     return lines;
 }
 
@@ -387,11 +387,9 @@ QString crossingCallsText(const application::Graph& whole, const FigureOptions& 
 
 FigureWords figureWords(const Frame& frame, const diagram::Board* board,
                         const FigureOptions& options) {
-    FigureWords words{.title = figureTitle(frame, options),
-                      .counts = {},
-                      .troubles = {},
-                      .remarks = options.remarks,
-                      .foot = {}};
+    FigureWords words;
+    words.title = figureTitle(frame, options);
+    words.remarks = options.remarks;
     const bool slide = infoOf(options.page).filled;
     if (options.problems && options.kind == Figure::View)
         words.troubles = troublesIn(frame, board, slide ? mostTroublesOnSlide : mostTroubles);

@@ -5,7 +5,6 @@
 #include "views/canvas/words.h"
 #include "views/export/web/web_picture.h"
 #include "views/style/colours.h"
-#include "views/style/file_names.h"
 #include "views/style/texts.h"
 
 #include <QCryptographicHash>
@@ -83,11 +82,8 @@ QString figureHtml(const WebPicture& picture) {
 
 // The script takes the verdicts from these attributes. Without it the answer unfolds.
 QString questionHtml(const WebStep::Question& question, const QString& id, const QString& lang) {
-    QStringList right;
-    for (qsizetype i = 0; i < question.answers.size(); ++i)
-        if (question.right[i]) right << question.answers[i];
     // An answer may be a whole sentence with its own full stop.
-    QString wanted = right.value(0);
+    QString wanted = question.answers.value(question.right.indexOf(true));
     if (wanted.endsWith('.')) wanted.chop(1);
     QString answers;
     for (qsizetype i = 0; i < question.answers.size(); ++i)
@@ -247,7 +243,6 @@ bool isEvenlyKept(std::size_t index, std::size_t all, std::size_t kept) {
 
 ExportOutcome exportWebPage(const WebPage& page, const PictureOptions& wanted, const QString& path,
                             FileWriter replace, const Progress& progress) {
-    using Kind = ExportOutcome::Kind;
     PictureOptions options = wanted;
     if (options.size.isEmpty() && options.only.isEmpty() && options.view.isNull())
         options.size = webPictureSize;
@@ -262,15 +257,11 @@ ExportOutcome exportWebPage(const WebPage& page, const PictureOptions& wanted, c
     for (const WebStep& step : page.steps) {
         options.subject = step.subject;
         pictures.push_back(webPicture(step.frame, options, goesOn));
-        if (cancelled) return {Kind::Cancelled};
+        if (cancelled) return {ExportOutcome::Kind::Cancelled};
     }
 
     std::size_t kept = countDrawn(pictures);
-    if (kept == 0)
-        return {
-            Kind::Failed,
-            ExportText::tr("%1 is not written: %2")
-                .arg(shownPath(path), ExportText::tr("nothing that was chosen is in the diagram"))};
+    if (kept == 0) return notWritten(path);
 
     // Pictures are left out until the page is small enough.
     QByteArray html = pageHtml(page, pictures);
@@ -284,10 +275,7 @@ ExportOutcome exportWebPage(const WebPage& page, const PictureOptions& wanted, c
     if (!page.document.empty())
         remarks << addDocument(html, PictureFormat::Html, page.document, path);
     remarks.removeAll(QString());
-
-    ExportOutcome outcome = writeFile(path, html, replace);
-    if (outcome.kind == Kind::Done) outcome.why = remarks.join(' ');
-    return outcome;
+    return writeFile(path, html, replace, remarks.join(' '));
 }
 
 } // namespace maqueta::views

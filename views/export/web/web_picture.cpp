@@ -181,7 +181,7 @@ WebPicture webPicture(const Frame& frame, PictureOptions options, const Progress
                            addDarkClasses(shapes, svgShapes(Sheets(frame, options).svg(progress))),
                        .summary = subjectSentence(options.subject),
                        .size = light.pixels(1)};
-    QStringList lines = describeParts(picture, light.spoken());
+    QStringList lines = describeParts(picture, light.first().spoken());
     if (frame.code)
         for (const code::Panel* panel : {&frame.code->manifest, &frame.code->command})
             if (!panel->empty()) lines << textOf(*panel, true);
