@@ -15,7 +15,6 @@
 #include <initializer_list>
 #include <iterator>
 #include <memory>
-#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -26,19 +25,16 @@ class SharedList {
     static constexpr std::size_t chunkSize = 64;
     using Chunk = std::array<std::shared_ptr<T>, chunkSize>;
 
-    template <bool writes>
     class Place {
-        using List = std::conditional_t<writes, SharedList, const SharedList>;
-
     public:
         using iterator_category = std::forward_iterator_tag;
         using value_type = T;
         using difference_type = std::ptrdiff_t;
-        using reference = std::conditional_t<writes, T&, const T&>;
-        using pointer = std::conditional_t<writes, T*, const T*>;
+        using reference = const T&;
+        using pointer = const T*;
 
         Place() = default;
-        Place(List* list, std::size_t at) : list_(list), at_(at) {}
+        Place(const SharedList* list, std::size_t at) : list_(list), at_(at) {}
 
         reference operator*() const { return (*list_)[at_]; }
         pointer operator->() const { return &(*list_)[at_]; }
@@ -50,15 +46,14 @@ class SharedList {
         friend bool operator==(const Place& a, const Place& b) { return a.at_ == b.at_; }
 
     private:
-        List* list_ = nullptr;
+        const SharedList* list_ = nullptr;
         std::size_t at_ = 0;
     };
 
 public:
     using value_type = T;
     using Element = std::shared_ptr<T>;
-    using iterator = Place<true>;
-    using const_iterator = Place<false>;
+    using const_iterator = Place;
 
     SharedList() = default;
     SharedList(std::initializer_list<T> elements) {
@@ -98,17 +93,13 @@ public:
     const_iterator begin() const { return {this, 0}; }
     const_iterator end() const { return {this, size_}; }
 
-    // To write through: the element is this list's own from then on.
-    T& operator[](std::size_t i) {
+    // The element is this list's own from then on, so a PodTable no longer describes the list.
+    T& edit(std::size_t i) {
         MAQUETA_CHECK(i < size_);
         Element& element = own(i);
         if (element.use_count() > 1) element = std::make_shared<T>(*element);
         return *element;
     }
-    T& front() { return (*this)[0]; }
-    T& back() { return (*this)[size_ - 1]; }
-    iterator begin() { return {this, 0}; }
-    iterator end() { return {this, size_}; }
 
     void push_back(T element) {
         if (size_ % chunkSize == 0) chunks_.push_back(std::make_shared<Chunk>());

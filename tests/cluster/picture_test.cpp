@@ -94,7 +94,7 @@ private Q_SLOTS:
         picture.podTable = podTableOf(picture);
         QCOMPARE(podTableOf(picture), picture.podTable);
         QCOMPARE(picture.podTable->runs().size(), 2U);
-        picture.pods[0].machine = 1;
+        picture.pods.edit(0).machine = 1;
         QCOMPARE(podTableOf(picture)->on(1).size(), 3U);
         QCOMPARE(podsOfWorkload(picture, "Deployment", "shop", "web"),
                  (std::vector<std::uint32_t>{2, 3}));

@@ -242,10 +242,10 @@ private Q_SLOTS:
         const std::string n = name.toStdString();
         Picture picture = clusterOf(2);
         picture.machines[4].spec.name = n;
-        picture.pods[0].name = n;
-        picture.pods[0].workload = n;
-        picture.pods[0].reason = n;
-        picture.pods[1].name = n; // two of one name
+        picture.pods.edit(0).name = n;
+        picture.pods.edit(0).workload = n;
+        picture.pods.edit(0).reason = n;
+        picture.pods.edit(1).name = n; // two of one name
         const diagram::Outline outline = outlineOf(picture);
 
         const auto cells = cellsOf(diagram::writeDrawIo(outline));
@@ -342,7 +342,7 @@ private Q_SLOTS:
     // The row outline_full of `maqueta bench` has the time that this takes.
     void waitingPodsAreCountedOnNoWorker() {
         Picture picture = clusterOf(5000);
-        for (auto& pod : picture.pods) pod.machine = -1;
+        for (std::size_t i = 0; i < picture.pods.size(); ++i) picture.pods.edit(i).machine = -1;
         picture.pods.resize(150'000, picture.pods.back());
         const diagram::Layout layout = diagram::layoutOf(picture);
         const diagram::Outline outline = diagram::outlineOf(picture, layout);
@@ -450,7 +450,7 @@ private Q_SLOTS:
                            {.id = claim, .facts = application::Claim{1024}});
         Picture picture = clusterOf(2);
         addPod(picture, "db-0", 5, "db");
-        picture.pods[3].workloadKind = "StatefulSet";
+        picture.pods.edit(3).workloadKind = "StatefulSet";
         picture.services.push_back(
             {.ns = "default", .name = "db", .type = "ClusterIP", .address = {}, .ports = {}});
         diagram::LayoutOptions options;

@@ -178,7 +178,7 @@ private Q_SLOTS:
         QCOMPARE(before.pods[3].name, gone);
         QCOMPARE(before.pods[3].look, cluster::PodLook::Ready);
         cluster::Picture mine = later; // what is written through a copy stays there
-        mine.pods[0].name = "another";
+        mine.pods.edit(0).name = "another";
         QVERIFY(later.pods[0].name != "another");
     }
 

@@ -20,10 +20,10 @@ base::Sentence symptomOf(const cluster::PodPicture& pod) {
 
 void keepSymptoms(cluster::Picture& picture) {
     for (std::size_t i = 0; i < picture.pods.size(); ++i) {
-        const cluster::PodPicture& seen = std::as_const(picture.pods)[i];
+        const cluster::PodPicture& seen = picture.pods[i];
         const cluster::Trouble trouble = picture.troubleOf(seen);
         if (trouble.empty() && seen.message.empty() && seen.obstacle.empty()) continue;
-        cluster::PodPicture& pod = picture.pods[i];
+        cluster::PodPicture& pod = picture.pods.edit(i);
         pod.message.clear();
         pod.obstacle = symptomOf(pod);
         if (!trouble.empty())

@@ -206,8 +206,8 @@ private Q_SLOTS:
             if (m.spec.name.starts_with("large")) m.requestedMemory = 58LL << 30;
             if (!m.ready) m.labels = {}; // It keeps its pool all the same.
         }
-        then.pods[0].machine = -1;
-        then.pods[0].reason = "Unschedulable";
+        then.pods.edit(0).machine = -1;
+        then.pods.edit(0).reason = "Unschedulable";
         const auto marks = std::make_shared<diagram::WhatIfMarks>(
             diagram::WhatIfMarks{std::make_shared<const cluster::Picture>(today),
                                  {{7, "Deployment", "search", "index"}}});
