@@ -12,12 +12,6 @@ namespace {
 constexpr double leastPx = 12;
 constexpr double besideActor = 0.24; // of the letters' size
 
-// Returns false when even the least size is too large.
-bool shrinkToFit(const Drawing& d, const QString& text, Words& words, double room, double least) {
-    while (words.px > least && !d.fits(text, words, room)) words.px -= 0.5;
-    return d.fits(text, words, room);
-}
-
 double widthOfSays(const Drawing& d, const Caption& caption, const Words& words) {
     return d.width(caption.bold, words) +
            (caption.actorLength > 0 ? 2 * besideActor * words.px : 0);
@@ -143,10 +137,10 @@ bool drawCaption(Drawing& d, const Caption& caption, QRectF room) {
     Words says{.px = 0.39 * high, .weight = semiBold, .ink = d(Tone::Ink)};
     Words why{.px = 0.31 * high, .ink = d(Tone::InkSoft)};
     const double marked = caption.actorLength > 0 ? 2 * besideActor * says.px : 0;
-    const bool saysFits =
-        shrinkToFit(d, caption.bold, says, room.width() - marked, std::max(leastPx, 0.24 * high));
-    const bool whyFits =
-        shrinkToFit(d, caption.rest, why, room.width(), std::max(leastPx, 0.2 * high));
+    says = d.shrunk(caption.bold, says, room.width() - marked, std::max(leastPx, 0.24 * high));
+    why = d.shrunk(caption.rest, why, room.width(), std::max(leastPx, 0.2 * high));
+    const bool saysFits = d.fits(caption.bold, says, room.width() - marked);
+    const bool whyFits = d.fits(caption.rest, why, room.width());
     const bool runsOn = why.px < 0.26 * high && (caption.command.isEmpty() || !whyFits);
     if (runsOn && drawRunningOn(d, caption, room, says, why, why.px)) return true;
     if (!saysFits || !whyFits) return drawFlowing(d, caption, room);

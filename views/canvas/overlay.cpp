@@ -80,10 +80,8 @@ void drawHands(Drawing& d, const CanvasScene& scene) {
     if (item == DragItem(Tool::PowerCut)) {
         d.box(card, 12, d.look()(Tone::DarkMachine, 0.72), d(Tone::Failed), d.look().stroke(2));
     } else if (item == DragItem(Tool::Cable)) {
-        const QPointF at(card.center().x(), card.y());
-        QPainterPath jag(at + QPointF(-18, -8));
-        for (const QPointF p : {QPointF(-6, 6), QPointF(4, -8), QPointF(18, 8)}) jag.lineTo(at + p);
-        d.stroke(jag, d(Tone::Partitioned), d.look().stroke(4));
+        d.strokeAt({card.center().x(), card.y()}, polyline({{-18, -8}, {-6, 6}, {4, -8}, {18, 8}}),
+                   d(Tone::Partitioned), d.look().stroke(4));
     } else if (item == DragItem(Tool::Crash) ||
                item == DragItem(NewFault{cluster::FaultKind::CrashLoop})) {
         d.strokeAt(target.center(), crossGlyph(std::min(16.0, target.height() / 3)),

@@ -27,9 +27,7 @@ QColor partway(QColor from, QColor to, double done) {
     if (!from.isValid()) (from = to).setAlpha(0);
     if (!to.isValid()) (to = from).setAlpha(0);
 
-    const auto mix = [done](int a, int b) { return qRound(a + (b - a) * done); };
-    return {mix(from.red(), to.red()), mix(from.green(), to.green()), mix(from.blue(), to.blue()),
-            mix(from.alpha(), to.alpha())};
+    return mixed(from, to, done);
 }
 
 // The same words in another ink, or a box that has become another.

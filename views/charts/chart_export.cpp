@@ -1,9 +1,9 @@
 #include "views/charts/chart_export.h"
 
 #include "base/csv.h"
-#include "diagram/export/outline.h"
 #include "views/charts/chart_painter.h"
 #include "views/export/sheets.h"
+#include "views/style/drawing.h"
 #include "views/style/texts.h"
 
 #include <QBuffer>
@@ -100,7 +100,7 @@ QByteArray chartFile(const ChartData& chart, const QString& ending, Theme theme)
 
     std::vector<std::unique_ptr<Sheet>> pages;
     pages.push_back(std::make_unique<ChartSheet>(chart, theme));
-    Sheets sheets(toQString(diagram::plainText(chart.title.toStdString())), std::move(pages));
+    Sheets sheets(plainText(chart.title), std::move(pages));
     if (ending == "svg") return sheets.svg({});
     if (ending == "pdf") return sheets.pdf({});
 

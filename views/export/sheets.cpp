@@ -1,11 +1,11 @@
 #include "views/export/sheets.h"
 
-#include "diagram/export/outline.h"
 #include "views/export/figure/figure_frame.h"
 #include "views/export/figure/figure_words.h"
 #include "views/export/figure/paging.h"
 #include "views/export/screen_sheet.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
 #include <QFontMetricsF>
@@ -100,7 +100,7 @@ Sheets::Sheets(const Frame& frame, const PictureOptions& options, const Progress
         const Frame still = figureFrame(frame, options);
         const QString title = figureTitle(still, *options.figure);
         // A file holds no text that it does not show.
-        if (options.figure->titled) title_ = toQString(diagram::plainText(title.toStdString()));
+        if (options.figure->titled) title_ = plainText(title);
         if (options.isPaperBoard() && frame.figureApplication()) {
             const QString calls = crossingCallsText(*frame.figureApplication(), *options.figure);
             if (!calls.isEmpty()) options_.figure->remarks << calls;

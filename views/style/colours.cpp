@@ -49,6 +49,12 @@ QColor colour(Tone tone, Theme theme) {
     return QColor::fromRgb(theme == Theme::Light ? row.light : row.dark);
 }
 
+QColor mixed(const QColor& from, const QColor& to, double share) {
+    const auto mix = [share](int a, int b) { return qRound(a + (b - a) * share); };
+    return {mix(from.red(), to.red()), mix(from.green(), to.green()), mix(from.blue(), to.blue()),
+            mix(from.alpha(), to.alpha())};
+}
+
 Theme panelTheme() {
     const bool dark = QGuiApplication::palette().window().color().lightness() < 128;
     return dark ? Theme::Dark : Theme::Light;

@@ -42,6 +42,8 @@ inline constexpr std::array stateTones = {Tone::Running,     Tone::Pending, Tone
                                           Tone::Partitioned};
 
 QColor colour(Tone tone, Theme theme);
+// Returns the colour that lies so far on the way from one to the other, alpha included.
+QColor mixed(const QColor& from, const QColor& to, double share);
 
 // The theme of the application's palette, for widgets. Scenes and exports have their own.
 Theme panelTheme();

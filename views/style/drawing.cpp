@@ -57,8 +57,7 @@ Lettering letteringOf(const Look& look, const QString& text, const Words& words)
     if (look.stock)
         if (const Lettering* kept = look.stock->lettering(key)) return *kept;
     const QFont font = words.mono ? monoFont(px, words.weight) : textFont(px, words.weight);
-    // A control character has no glyph, and an SVG that holds one is no XML.
-    const QString plain = toQString(diagram::plainText(text.toStdString()));
+    const QString plain = plainText(text);
     Lettering made{
         .shown = plain, .width = QFontMetricsF(font).horizontalAdvance(plain), .font = font};
     narrowToMeasure(made, words);
@@ -71,6 +70,10 @@ Lettering letteringOf(const Look& look, const QString& text, const Words& words)
 }
 
 } // namespace
+
+QString plainText(const QString& text) {
+    return toQString(diagram::plainText(text.toStdString()));
+}
 
 double textWidth(const Look& look, const QString& text, const Words& words) {
     Words whole = words;
@@ -108,10 +111,10 @@ const Look& panelLook() {
 
 QColor Drawing::dimmed(const QColor& colour) const {
     if (strength_ >= 1 || !colour.isValid()) return colour;
-    const QColor ground = look_(Tone::Canvas);
-    const auto mix = [this](int from, int to) { return qRound(from + (to - from) * strength_); };
-    return {mix(ground.red(), colour.red()), mix(ground.green(), colour.green()),
-            mix(ground.blue(), colour.blue()), colour.alpha()};
+
+    QColor ground = look_(Tone::Canvas);
+    ground.setAlpha(colour.alpha());
+    return mixed(ground, colour, strength_);
 }
 
 Drawing Drawing::within(QPointF origin, double scale, const Look& look) const {
@@ -154,6 +157,11 @@ void Drawing::symbol(Stock::Key key, QPointF at, const QRectF& extent,
                       : std::make_shared<const Symbol>(std::move(made));
     }
     add(std::move(known), at);
+}
+
+Words Drawing::shrunk(const QString& text, Words words, double room, double least) const {
+    while (words.px > least && !fits(text, words, room)) words.px -= 0.5;
+    return words;
 }
 
 QString Drawing::firstThatFits(const QStringList& ways, const Words& words, double room) const {

@@ -121,6 +121,9 @@ struct Words {
     bool above = false; // passes over the rest, on a ground of its own
 };
 
+// As diagram::plainText(). A control character has no glyph, and an SVG that holds one is no XML.
+QString plainText(const QString& text);
+
 // As wide as Drawing::text() would draw it, for what is placed before it is drawn.
 double textWidth(const Look& look, const QString& text, const Words& words);
 
@@ -165,6 +168,8 @@ public:
     bool fits(const QString& text, const Words& words, double room) const {
         return width(text, words) <= room;
     }
+    // Returns the words in the largest size at which the text fits, but not below `least`.
+    Words shrunk(const QString& text, Words words, double room, double least = 12) const;
     // The longest of several texts that fits; they are ordered from the longest on. Empty when none
     // does.
     QString firstThatFits(const QStringList& ways, const Words& words, double room) const;

@@ -59,17 +59,9 @@ QPainterPath ticketOutline(const QRectF& b, double k) {
 }
 
 void paintDrum(Drawing& d, QPointF top, double half, double high, bool hollow) {
-    const double flat = half * 0.3;
-    QPainterPath lid, side({top.x() - half, top.y() + flat});
-    lid.addEllipse({top.x(), top.y() + flat}, half, flat);
-    side.arcTo({top.x() - half, top.y() + high - 2 * flat, 2 * half, 2 * flat}, 180, 180);
-    side.lineTo(top.x() + half, top.y() + flat);
-    const QVector<double> dashes = hollow ? QVector<double>{3, 3} : QVector<double>();
-    const QColor ink = d(hollow ? Tone::InkFaint : Tone::Ink);
-    if (!hollow) d.fill(side, d(Tone::Panel));
-    if (!hollow) d.fill(lid, d(Tone::Line));
-    d.stroke(side, ink, 1.3, dashes);
-    d.stroke(lid, ink, 1.3, dashes);
+    drawCylinder(d, {top.x() - half, top.y(), 2 * half, high},
+                 {0.6 * half, hollow ? QColor() : d(Tone::Panel), d(Tone::Line),
+                  d(hollow ? Tone::InkFaint : Tone::Ink), 1.3, hollow});
 }
 
 void paintIcon(Drawing& d, const diagram::Icon& icon, const QColor& ink) {
@@ -104,13 +96,6 @@ void paintFence(Drawing& d, const diagram::Element& fence, const QRectF& box) {
                            15 - inset, 15 - inset),
                  d(Tone::Ink), 1.15);
     }
-}
-
-void paintQuotaBar(Drawing& d, const QRectF& box, double share) {
-    QRectF bar(box.right() - diagram::quotaBarWidth, box.top() + 7, diagram::quotaBarWidth, 8);
-    d.box(bar, 4, d(Tone::Panel), d(Tone::Border), 0.8);
-    bar.setWidth(bar.width() * std::clamp(share, 0.0, 1.0));
-    if (share > 0) d.box(bar, 4, d(share >= 1 ? Tone::Failed : Tone::Bar));
 }
 
 bool isServiceOrIngressForm(BoardForm form) {
@@ -181,8 +166,7 @@ bool isReference(const diagram::Board& board, const diagram::Connector& connecto
 }
 
 QColor frameGround(const Drawing& d) {
-    const QColor a = d(Tone::Canvas), b = d(Tone::Road);
-    return {(a.red() + b.red()) / 2, (a.green() + b.green()) / 2, (a.blue() + b.blue()) / 2};
+    return mixed(d(Tone::Canvas), d(Tone::Road), 0.5);
 }
 
 // The line is left out for a short way where another one crosses it.
@@ -374,7 +358,9 @@ void paintShape(Drawing& d, const diagram::Board& board, const diagram::Element&
         [[fallthrough]];
     default: paintBody(d, element, box, paper, hovered);
     }
-    if (element.share) paintQuotaBar(d, box, *element.share);
+    if (element.share)
+        drawQuotaBar(d, {box.right() - diagram::quotaBarWidth, 7, diagram::quotaBarWidth, 8},
+                     *element.share);
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "views/canvas/application/figure_painter.h"
 
 #include "views/canvas/application/board_painter.h"
+#include "views/canvas/items/small_signs.h"
 #include "views/canvas/legend/message_signs.h"
 #include "views/canvas/pods/pod_signs.h"
 #include "views/style/glyphs.h"
@@ -15,12 +16,6 @@ struct FigureInks {
     QColor ground, border;
     double width = 1.3;
 };
-
-QColor mixed(const QColor& ground, const QColor& ink, double share) {
-    const auto mix = [&](int a, int b) { return qRound(std::lerp(double(a), double(b), share)); };
-    return {mix(ground.red(), ink.red()), mix(ground.green(), ink.green()),
-            mix(ground.blue(), ink.blue())};
-}
 
 // Each mark also differs in grey: by its ground, or by the width of its border.
 FigureInks inksOf(const Drawing& d, const diagram::Element& element) {
@@ -49,15 +44,7 @@ FigureInks inksOf(const Drawing& d, const diagram::Element& element) {
 // Returns the outline, and adds the lines inside to `marks`.
 QPainterPath shapeOf(const diagram::Element& element, const QRectF& b, QPainterPath& marks) {
     QPainterPath path;
-    if (element.form == FigureForm::Store) {
-        const double lid = std::min(12.0, b.height() * 0.3);
-        const QRectF top(b.left(), b.top(), b.width(), lid);
-        path.arcMoveTo(top, 0);
-        path.arcTo(top, 0, 180);
-        path.arcTo(top.translated(0, b.height() - lid), 180, 180);
-        marks.arcMoveTo(top, 180);
-        marks.arcTo(top, 180, 180);
-    } else if (element.form == FigureForm::Queue) {
+    if (element.form == FigureForm::Queue) {
         const double end = std::min(14.0, b.width() * 0.3);
         const QRectF right(b.right() - end, b.top(), end, b.height());
         path.arcMoveTo(right, -90);
@@ -101,14 +88,16 @@ void paintFigureShape(Drawing& d, const diagram::Element& element, const QRectF&
         d.stroke(polyline({{0, y}, {box.width(), y}}), d(Tone::Border), 0.6);
     if (element.form == FigureForm::Remark || element.form == FigureForm::Visitors) return;
     const FigureInks inks = inksOf(d, element);
+    if (element.form == FigureForm::Store)
+        return drawCylinder(d, box,
+                            {std::min(12.0, box.height() * 0.3), inks.ground,
+                             mixed(inks.ground, d(Tone::Panel), 0.7), inks.border, inks.width,
+                             element.hollow});
+
     QPainterPath marks;
     const QPainterPath outline = shapeOf(element, box, marks);
     d.fill(outline, inks.ground);
-    if (element.form == FigureForm::Store) {
-        QPainterPath lid;
-        lid.addEllipse(QRectF(box.topLeft(), QPointF(box.right(), marks.boundingRect().bottom())));
-        d.fill(lid, d.look()(Tone::Panel, 0.7));
-    }
+
     d.stroke(outline, inks.border, inks.width,
              element.hollow ? QVector<double>{3, 3} : QVector<double>());
     d.stroke(marks, inks.border, inks.width);

@@ -276,7 +276,7 @@ void drawChip(Drawing& d, const Item& item) {
     const double x = b.x() + (dotted ? 22 : isTight ? 5 : 9);
     Words name{.px = 15, .weight = semiBold, .ink = look(item.acts() ? Tone::Panel : Tone::Ink)};
     const double room = b.right() - (twoLines ? 4 : head) - x;
-    while (name.px > 12 && !d.fits(processName(kind), name, room)) name.px -= 0.5;
+    name = d.shrunk(processName(kind), name, room);
     const double w = d.label({x, nameY}, d.firstThatFits(processNames(kind), name, room), name);
     const QPointF at =
         twoLines ? QPointF(b.x() + 9, b.y() + 0.7 * b.height()) : QPointF(x + w + 8, nameY);

@@ -204,17 +204,6 @@ void drawRunningCount(Drawing& d, const Item& item, const QColor& hue, int runni
     d.label({pill.x() + 12 + 2 * r, pill.center().y()}, says, words);
 }
 
-void drawScaleButtons(Drawing& d, const Item& item) {
-    for (const diagram::Box& button : {cardOf(item).fewer, cardOf(item).more}) {
-        const QPointF at = toQt(button).center();
-        const double r = 0.19 * std::min(button.w, button.h);
-        d.dot(at, 2 * r, d(Tone::Hover), d(Tone::Border));
-        d.stroke(polyline({at - QPointF(r, 0), at + QPointF(r, 0)}), d(Tone::Ink), 1.6);
-        if (button == cardOf(item).more)
-            d.stroke(polyline({at - QPointF(0, r), at + QPointF(0, r)}), d(Tone::Ink), 1.6);
-    }
-}
-
 void drawRecordWords(Drawing& d, const Item& item, bool besideButtons) {
     const cluster::WorkloadPicture* known = workloadOfRecord(item);
     const RecordWord name{toQString(cardOf(item).shownName), known != nullptr};
@@ -260,7 +249,10 @@ void drawWorkloadRecord(Drawing& d, const Item& item, int running) {
 
     const bool hasButtons =
         workloadOfRecord(item) && item.scene().hasButtons() && !cardOf(item).more.empty();
-    if (hasButtons && d.look().controls) drawScaleButtons(d, item);
+    if (hasButtons && d.look().controls)
+        for (const diagram::Box& button : {cardOf(item).fewer, cardOf(item).more})
+            drawScaleButton(d, toQt(button).center(), 0.38 * std::min(button.w, button.h),
+                            button == cardOf(item).more);
     drawRecordWords(d, item, hasButtons);
 
     // On the corner it takes no room from the name.

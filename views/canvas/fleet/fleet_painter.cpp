@@ -309,16 +309,9 @@ void FleetPainter::drawPool(std::size_t pool) {
 }
 
 void FleetPainter::drawLegend() {
-    constexpr double behindSample = sampleTile + 7, apart = 18;
-    const QRectF box = at(fleet_.legend);
-    const double line = box.center().y() + toBaseline * 12;
     const Words words = softWords(d_);
-    double x = box.x();
-    for (const CanvasSign& sign : tileSignsSeen(fleet_, census_)) {
-        if (!d_.fits(sign.brief, words, box.right() - x - behindSample)) return;
-        sign.paint(d_, {x + sampleTile / 2, box.center().y()}, sampleTile / 1.5);
-        x += behindSample + d_.text({x + behindSample, line}, sign.brief, words) + apart;
-    }
+    const QRectF rest = drawSigns(d_, tileSignsSeen(fleet_, census_),
+                                  {at(fleet_.legend), sampleTile / 1.5, words, 1});
     const auto bars = [&](const diagram::FleetPool& pool) { return showsBars(pool, scale_); };
     const bool counted = std::ranges::any_of(fleet_.pools, bars);
     QStringList hints{counted ? CanvasText::tr("A bar stands for many nodes.")
@@ -327,8 +320,8 @@ void FleetPainter::drawLegend() {
         hints.prepend(hints.first() + ' ' +
                       (counted ? CanvasText::tr("Zoom in to see them.")
                                : CanvasText::tr("Zoom in to see its pods.")));
-    d_.text({box.right(), line}, d_.firstThatFits(hints, words, box.right() - x),
-            softWords(d_, Qt::AlignRight));
+    d_.label({rest.right(), rest.center().y()}, d_.firstThatFits(hints, words, rest.width()),
+             softWords(d_, Qt::AlignRight));
 }
 
 } // namespace maqueta::views

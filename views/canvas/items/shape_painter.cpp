@@ -71,13 +71,6 @@ void drawNotch(Drawing& d, const QRectF& box, double words) {
     d.stroke(edge, d(Tone::RecordLine), 0.1 * words);
 }
 
-void drawScaleButton(Drawing& d, QPointF at, double radius, bool adds) {
-    const double arm = radius / 2;
-    d.dot(at, radius, d(Tone::Panel), d(Tone::Border));
-    d.strokeAt(at, polyline({{-arm, 0}, {arm, 0}}), d(Tone::Ink), 0.16 * radius);
-    if (adds) d.strokeAt(at, polyline({{0, -arm}, {0, arm}}), d(Tone::Ink), 0.16 * radius);
-}
-
 void drawUse(Drawing& d, const diagram::DrawnShape& shape) {
     const QRectF bar = toQt(shape.box);
     const double high = bar.height();

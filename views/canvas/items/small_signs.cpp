@@ -15,21 +15,35 @@ void drawHandle(Drawing& d, QPointF at, double side, bool open) {
     d.strokeAt(at, chevron, d(Tone::InkSoft), side / 8);
 }
 
-void drawVolume(Drawing& d, const QRectF& box, QColor lid) {
-    const QRectF top(
-        box.topLeft(),
-        QSizeF(box.width(), 0.3 * box.height() * std::min(1.0, box.height() / box.width())));
-    QPainterPath body({box.left(), top.center().y()}), rim;
-    body.arcTo(top.translated(0, box.height() - top.height()), 180, 180);
-    body.arcTo(top, 0, 180);
-    rim.addEllipse(top);
+void drawScaleButton(Drawing& d, QPointF at, double radius, bool adds) {
+    const double arm = radius / 2;
+    d.dot(at, radius, d(Tone::Panel), d(Tone::Border));
+    d.strokeAt(at, polyline({{-arm, 0}, {arm, 0}}), d(Tone::Ink), 0.16 * radius);
+    if (adds) d.strokeAt(at, polyline({{0, -arm}, {0, arm}}), d(Tone::Ink), 0.16 * radius);
+}
 
-    lid.setAlphaF(0.35F);
-    d.record(PaintedShape::Kind::OpaqueBox, body);
-    d.fill(body, d(Tone::Panel));
-    d.fill(rim, lid);
-    d.stroke(body, d(Tone::Ink), 1.4);
-    d.stroke(rim, d(Tone::Ink), 1.4);
+void drawCylinder(Drawing& d, const QRectF& box, const Cylinder& cylinder) {
+    const QRectF top(box.topLeft(), QSizeF(box.width(), cylinder.lidHeight));
+    QPainterPath side({box.left(), top.center().y()});
+    side.arcTo(top.translated(0, box.height() - top.height()), 180, 180);
+    side.lineTo(box.right(), top.center().y());
+    QPainterPath lid;
+    lid.addEllipse(top);
+
+    if (cylinder.side.isValid()) {
+        d.fill(side, cylinder.side);
+        d.fill(lid, cylinder.lid);
+    }
+    for (const QPainterPath& line : {side, lid})
+        d.stroke(line, cylinder.ink, cylinder.width,
+                 cylinder.isDashed ? QVector<double>{3, 3} : QVector<double>());
+}
+
+void drawVolume(Drawing& d, const QRectF& box, const QColor& hue) {
+    const double lid = 0.3 * box.height() * std::min(1.0, box.height() / box.width());
+    d.record(PaintedShape::Kind::OpaqueBox, polygon(QPolygonF(box)));
+    drawCylinder(d, box,
+                 {lid, d(Tone::Panel), mixed(d(Tone::Panel), hue, 0.35), d(Tone::Ink), 1.4});
 }
 
 void drawQuotaBar(Drawing& d, const QRectF& bar, double share) {

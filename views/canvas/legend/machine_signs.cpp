@@ -1,18 +1,17 @@
 #include "views/canvas/legend/machine_signs.h"
 
+#include "views/canvas/items/item.h"
 #include "views/style/glyphs.h"
 
 #include <algorithm>
 
 namespace maqueta::views {
 
-void drawNodeBadge(Drawing& d, QPointF right, const QString& text, Tone tone) {
-    const Words words = boldWords(d, Qt::AlignHCenter);
-    const double w = d.width(text, words) + nodeBadgeRoom;
-    const double h = std::max(23.0, d.look().px(12) + 10);
-    const QRectF pill(right.x() - w, right.y() - h / 2, w, h);
-    d.pill(pill, {}, d(tone), d.look().stroke(1.8));
-    d.text({pill.center().x(), pill.center().y() + d.look().px(12) * 0.36}, text, words);
+void drawNews(Drawing& d, const QRectF& box, const QString& text, Words words, Tone tone,
+              const QColor& ground) {
+    words.align = Qt::AlignHCenter;
+    d.pill(box, ground, d(tone), d.look().stroke(1.7));
+    d.label(box.center(), text, words);
 }
 
 void drawPowerSwitch(Drawing& d, QPointF at, bool on) {
@@ -37,13 +36,7 @@ void drawProcessDot(Drawing& d, QPointF at, const cluster::ProcessPicture* proce
                           process->kind == ProcessKind::ControllerManager) &&
                          !process->believes;
     if (!process->healthy || process->mistaken())
-        d.stroke(
-            [&] {
-                QPainterPath ring;
-                ring.addEllipse(at, r, r);
-                return ring;
-            }(),
-            d(Tone::Pending), 1.8, {2, 2});
+        d.stroke(roundedOutline(squareAround(at, r), r), d(Tone::Pending), 1.8, {2, 2});
     else if (standby)
         d.dot(at, r, {}, d(Tone::InkFaint), 1.8);
     else
@@ -90,10 +83,8 @@ void drawRamp(Drawing& d, const diagram::Road& road, double width, bool broken) 
     const double to = 0.5 + gap / 2;
     d.stroke(toQt(road.upTo(from), 6), look(Tone::Ramp), look.stroke(width));
     d.stroke(toQt(road.reversed().upTo(1 - to), 6), look(Tone::Ramp), look.stroke(width));
-    const QPointF at = toQt(road.at(0.5));
-    QPainterPath jag(at + QPointF(-9, -4));
-    for (const auto& p : {QPointF(-3, 3), QPointF(2, -4), QPointF(9, 4)}) jag.lineTo(at + p);
-    d.stroke(jag, look(Tone::Partitioned), look.stroke(2.4));
+    d.strokeAt(toQt(road.at(0.5)), polyline({{-9, -4}, {-3, 3}, {2, -4}, {9, 4}}),
+               look(Tone::Partitioned), look.stroke(2.4));
 }
 
 void drawPlug(Drawing& d, QPointF socket, bool comesFromAbove, Tone tone) {

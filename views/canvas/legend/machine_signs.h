@@ -8,9 +8,9 @@
 
 namespace maqueta::views {
 
-// The badge shows a node's status in the API. Its right end is at `right`.
-inline constexpr double nodeBadgeRoom = 24; // Padding around the text.
-void drawNodeBadge(Drawing& d, QPointF right, const QString& text, Tone tone);
+// Draws a fact such as "NotReady" in an outline.
+void drawNews(Drawing& d, const QRectF& box, const QString& text, Words words, Tone tone,
+              const QColor& ground = {});
 // A toggle of 38 x 20 units around `at`.
 void drawPowerSwitch(Drawing& d, QPointF at, bool on);
 // A process that is null does not run.

@@ -9,6 +9,7 @@
 #include "views/canvas/fleet/tile_painter.h"
 #include "views/canvas/items/fault_items.h"
 #include "views/canvas/pods/pod_painter.h"
+#include "views/canvas/view_items.h"
 #include "views/canvas/words.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
@@ -254,6 +255,25 @@ std::vector<CanvasSign> signsSeen(const CanvasScene& scene, const Look& look) {
     return signs;
 }
 
+QRectF drawSigns(Drawing& d, std::span<const CanvasSign> signs, const SignRows& rows) {
+    constexpr double besideSign = 5, between = 15;
+    std::vector<QRectF> free{rows.first};
+    for (const CanvasSign& sign : signs) {
+        const double lead = 2 * rows.half * sign.wide + besideSign;
+        const double width = lead + d.width(sign.brief, rows.words);
+        const auto hasRoom = [&](const QRectF& row) { return width <= row.width(); };
+        if (free.size() < rows.most && std::ranges::none_of(free, hasRoom))
+            free.push_back(rows.first.translated(0, rows.first.height() * double(free.size())));
+
+        const auto row = std::ranges::find_if(free, hasRoom);
+        if (row == free.end()) continue;
+        sign.paint(d, {row->x() + rows.half * sign.wide, row->center().y()}, rows.half);
+        d.label({row->x() + lead, row->center().y()}, sign.brief, rows.words);
+        row->setLeft(row->x() + width + between);
+    }
+    return free.back();
+}
+
 std::vector<CanvasSign> tileSignsSeen(const diagram::Fleet& fleet,
                                       const diagram::FleetCensus& census) {
     constexpr std::size_t always = 3;
@@ -279,6 +299,22 @@ std::vector<CanvasSign> tileSignsSeen(const diagram::Fleet& fleet,
             signs[1].brief = CanvasText::tr("taken over from %1").arg(zone);
     }
     return signs;
+}
+
+// The legend below a picture that has no button for it.
+void addLegend(SceneItems& items) {
+    if (items.scene.hasButtons()) return;
+
+    const auto draw = [](Drawing& d, const Item& item) {
+        const double half = legendSignHalf(d.look());
+        const auto rows = std::min<std::size_t>(2, std::size_t(item.box.height() / (2 * half)));
+        if (rows == 0) return; // A person has zoomed out, and the words have outgrown the box.
+
+        const QRectF first(item.box.topLeft(),
+                           QSizeF(item.box.width(), item.box.height() / double(rows)));
+        drawSigns(d, signsSeen(item.scene(), d.look()), {first, half, softWords(d), rows});
+    };
+    items.add({.key = "legend", .box = toQt(items.scene.layout().legend), .draw = draw});
 }
 
 } // namespace maqueta::views

@@ -44,8 +44,9 @@ SignPainter taint(std::optional<bool> tolerated) {
 
 SignPainter badge(const QString& text, Tone tone) {
     return [=](Drawing& d, QPointF at, double) {
-        const double width = d.width(text, {.px = 12, .weight = semiBold}) + nodeBadgeRoom;
-        drawNodeBadge(d, at + QPointF(width / 2, 0), text, tone);
+        const double px = d.look().px(12);
+        drawNews(d, boxAround(at, d.width(text, boldWords(d)) + px, px + 10), text, boldWords(d),
+                 tone);
     };
 }
 

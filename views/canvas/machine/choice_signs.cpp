@@ -144,7 +144,7 @@ void drawNodeChoice(Drawing& d, const QRectF& box, const cluster::NodeChoice& ch
     d.label({box.center().x(), box.y() + 0.27 * box.height()}, lead, plain);
 
     words.px = choiceReasonPx;
-    while (words.px > 12 && !d.fits(reason, words, words.widest)) words.px -= 1;
+    words = d.shrunk(reason, words, words.widest);
     d.label({box.center().x(), box.y() + 0.68 * box.height()}, reason, words);
 }
 

@@ -92,10 +92,8 @@ void drawFact(Drawing& d, const Item& item, const diagram::PlacedFact& placed) {
     const bool floats = placed.line == diagram::FactLine::Kind::Edge;
     const double spare = std::max(-2.0, box.height() - d.look().px(12) - 10) / 2;
     box = floats ? placeOnEdge(item, box) : box.adjusted(0, spare, 0, -spare);
-    words.align = Qt::AlignHCenter;
-    d.pill(box, floats ? d(Tone::Panel) : QColor(), d(toneOfSeverity.at(std::size_t(severity))),
-           d.look().stroke(1.7));
-    d.label(box.center(), toQString(placed.text), words);
+    drawNews(d, box, toQString(placed.text), words, toneOfSeverity.at(std::size_t(severity)),
+             floats ? d(Tone::Panel) : QColor());
 }
 
 // In etcd's view, what stands on a machine tells of its member and its pods.

@@ -91,12 +91,8 @@ void drawNotes(Drawing& d, const Item& item, const diagram::WorkerCard& card) {
         if (where.empty() || (trouble.empty() && trouble.plain.empty())) return;
         const QRectF b = toQt(where);
         // The tint is mixed here, because the window keeps only boxes that are opaque.
-        const QColor ground = d(machineOf(item).on ? Tone::Panel : Tone::DarkMachine),
-                     tint = d(tone);
-        const auto mix = [](int from, int to) { return from + (to - from) * 12 / 100; };
-        d.box(b.adjusted(-4, 1, 4, -1), 4,
-              {mix(ground.red(), tint.red()), mix(ground.green(), tint.green()),
-               mix(ground.blue(), tint.blue())});
+        const QColor ground = d(machineOf(item).on ? Tone::Panel : Tone::DarkMachine);
+        d.box(b.adjusted(-4, 1, 4, -1), 4, mixed(ground, d(tone), 0.12));
         drawWhy(d, b, toQString(who), trouble);
     };
     const bool joins = !machineOf(item).registered;

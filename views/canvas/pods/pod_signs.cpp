@@ -1,5 +1,6 @@
 #include "views/canvas/pods/pod_signs.h"
 
+#include "views/canvas/items/small_signs.h"
 #include "views/style/glyphs.h"
 
 #include <algorithm>
@@ -141,21 +142,10 @@ void drawAssumed(Drawing& d, QPointF at, double radius) {
 }
 
 void drawDisk(Drawing& d, QPointF at, double radius) {
-    const double half = radius * 0.66, flat = radius * 0.2, high = radius * 0.22;
-    const QPointF top = at + QPointF(0, radius * 0.72);
-    QPainterPath body;
-    body.moveTo(top.x() - half, top.y());
-    body.lineTo(top.x() - half, top.y() + high);
-    body.arcTo(QRectF(top.x() - half, top.y() + high - flat, 2 * half, 2 * flat), 180, 180);
-    body.lineTo(top.x() + half, top.y());
-    body.closeSubpath();
-    QPainterPath lid;
-    lid.addEllipse(top, half, flat);
-    const double line = std::max(0.7, radius * 0.05);
-    d.fill(body, d(Tone::Panel));
-    d.stroke(body, d(Tone::Ink), line);
-    d.fill(lid, d(Tone::Line));
-    d.stroke(lid, d(Tone::Ink), line);
+    const QRectF box(at + QPointF(-0.66, 0.52) * radius, QSizeF(1.32, 0.62) * radius);
+    drawCylinder(
+        d, box,
+        {0.4 * radius, d(Tone::Panel), d(Tone::Line), d(Tone::Ink), std::max(0.7, radius * 0.05)});
 }
 
 void drawSign(Drawing& d, const cluster::PodPicture& pod, QPointF at, double radius,

@@ -9,22 +9,17 @@ namespace maqueta::views {
 
 class FigureLegend {
 public:
-    FigureLegend(const Look& look, std::vector<CanvasSign> signs, const FigureWords& words,
+    FigureLegend(const Look& look, std::span<const CanvasSign> signs, const FigureWords& words,
                  double width);
 
     // Returns 0 for an empty legend.
-    double height() const { return flow(nullptr); }
+    double height() const { return height_; }
     // Its top left corner is the origin.
-    void draw(Drawing& d) const { flow(&d); }
+    const Primitives& drawing() const { return drawing_; }
 
 private:
-    // Returns the height that it takes, and only measures when `d` is null.
-    double flow(Drawing* d) const;
-
-    Look look_;
-    std::vector<CanvasSign> signs_;
-    FigureWords words_;
-    double width_;
+    Primitives drawing_;
+    double height_ = 0;
 };
 
 } // namespace maqueta::views

@@ -98,7 +98,7 @@ void FigurePage::drawWords(QPainter& painter) const {
     moveTo({margin_, size_.height() - margin_ - legend_.height() * wordsScale_}, wordsScale_);
     if (legendHeight() > 0 && !slide_)
         d.stroke(polyline({{0, -5}, {size_.width() - 2 * margin_, -5}}), look_(Tone::Border), 0.6);
-    legend_.draw(d);
+    paint(painter, legend_.drawing(), look_);
     painter.setWorldTransform(page);
 }
 

@@ -1,6 +1,5 @@
 #include "views/export/figure/paragraph.h"
 
-#include "diagram/export/outline.h"
 #include "views/style/text_wrap.h"
 #include "views/style/texts.h"
 
@@ -10,7 +9,7 @@ namespace maqueta::views {
 
 Paragraph::Paragraph(const Look& look, const QString& text, const Words& words, double width)
     : words_(words) {
-    const QString plain = toQString(diagram::plainText(text.toStdString()));
+    const QString plain = plainText(text);
     const QString dot = QStringLiteral(" · ");
     for (const QString& phrase : plain.split(dot, Qt::SkipEmptyParts)) {
         const QString more =

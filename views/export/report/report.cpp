@@ -1,12 +1,12 @@
 #include "views/export/report/report.h"
 
-#include "diagram/export/outline.h"
 #include "diagram/fleet/what_if_marks.h"
 #include "document/origin.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/export/report/report_pages.h"
 #include "views/export/screen_sheet.h"
 #include "views/export/sheets.h"
+#include "views/style/drawing.h"
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
@@ -44,8 +44,7 @@ public:
         if (report_.weakSpots) writeWeakSpots(*report_.weakSpots);
         const int assumptions = writeAssumptions();
         if (report_.answer) writeMoves(report_.answer->moves);
-        const QString head =
-            toQString(diagram::plainText((title + dot() + source()).toStdString()));
+        const QString head = plainText(title + dot() + source());
         const QString foot =
             tr("A model ran on a copy of the cluster. Page %1 says what it assumes and leaves out.")
                 .arg(assumptions);

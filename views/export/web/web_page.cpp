@@ -1,10 +1,10 @@
 #include "views/export/web/web_page.h"
 
-#include "diagram/export/outline.h"
 #include "document/picture_file.h"
 #include "views/canvas/words.h"
 #include "views/export/web/web_picture.h"
 #include "views/style/colours.h"
+#include "views/style/drawing.h"
 #include "views/style/texts.h"
 
 #include <QCryptographicHash>
@@ -22,7 +22,7 @@ namespace {
 // Every text that somebody wrote passes through here, and none stands in the script or the style.
 QString htmlText(const QString& text) {
     QStringList lines = text.split('\n');
-    for (QString& line : lines) line = toQString(diagram::plainText(line.toStdString()));
+    for (QString& line : lines) line = plainText(line);
     return lines.join('\n').toHtmlEscaped();
 }
 

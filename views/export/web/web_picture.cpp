@@ -1,12 +1,12 @@
 #include "views/export/web/web_picture.h"
 
 #include "base/bytes/base64.h"
-#include "diagram/export/outline.h"
 #include "document/packed.h"
 #include "views/canvas/words.h"
 #include "views/export/sheets.h"
 
 #include "views/code/code_painter.h"
+#include "views/style/drawing.h"
 #include "views/style/texts.h"
 
 #include <QFontMetricsF>
@@ -149,7 +149,7 @@ QStringList describeParts(WebPicture& picture, const std::vector<SpokenPart>& pa
     QStringList lines, focused;
     QRectF focus;
     for (const SpokenPart& part : parts) {
-        const QString line = toQString(diagram::plainText(part.words.toStdString()));
+        const QString line = plainText(part.words);
         if (lines.size() < mostDescribed) lines << line;
         if (!part.focused) continue;
         if (focused.size() < mostInSummary) focused << line;
