@@ -505,7 +505,7 @@ CanvasScene::Fit CanvasScene::fitInto(QSizeF room, double largest) {
 std::optional<DrawnParts> CanvasScene::drawing(const QRectF& area, const Progress& progress) const {
     if (empty()) return DrawnParts();
 
-    placer_.begin(shapesToKeepFree(*this) << cornerButtons_);
+    placer_ = Placer(shapesToKeepFree(*this) << cornerButtons_);
     return items_.draw(area, progress);
 }
 

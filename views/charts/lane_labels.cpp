@@ -1,4 +1,5 @@
 // The words of one lane. Lines and areas are labelled where they are, so there is no legend.
+#include "views/canvas/placer.h"
 #include "views/charts/chart_painter.h"
 
 #include <algorithm>
@@ -159,19 +160,17 @@ private:
     bool writeIfFree(QPointF middle, const QString& text, const QColor& ink) {
         QRectF box(0, 0, widthOf(text), chartTextSize - 1);
         box.moveCenter(middle);
-        const bool isTaken =
-            std::ranges::any_of(taken_, [&](const QRectF& other) { return other.intersects(box); });
-        if (isTaken || !scale_.box.contains(box) || isCrossed(box)) return false;
+        if (!labels_.isFree(box) || !scale_.box.contains(box) || isCrossed(box)) return false;
 
         d_.label(middle, text, chartWords(ink, semiBold, Qt::AlignHCenter));
-        taken_.push_back(box.adjusted(0, -2, 0, 2));
+        labels_.take(box.adjusted(0, -2, 0, 2));
         return true;
     }
 
     Drawing& d_;
     const ChartLane& lane_;
     const LaneScale& scale_;
-    std::vector<QRectF> taken_;
+    Placer labels_;
 };
 
 } // namespace

@@ -195,8 +195,8 @@ double Drawing::text(QPointF baseline, const QString& text, const Words& words) 
 
     constexpr double capital = 0.76, deepest = 0.2; // of a letter's size
     if (told_)
-        told_->append({origin_ + (baseline - QPointF(0, capital * px)) * scale_,
-                       QSizeF(width, (capital + deepest) * px) * scale_});
+        told_->push_back(fromQt({origin_ + (baseline - QPointF(0, capital * px)) * scale_,
+                                 QSizeF(width, (capital + deepest) * px) * scale_}));
     add(Primitive::Text{text, std::move(letters), isPale ? look_(Tone::InkFaint) : words.ink,
                         words.above},
         baseline);

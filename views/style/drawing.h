@@ -91,6 +91,9 @@ inline QPointF toQt(diagram::Point p) {
 inline QRectF toQt(const diagram::Box& b) {
     return {b.x, b.y, b.w, b.h};
 }
+inline diagram::Box fromQt(const QRectF& b) {
+    return {b.x(), b.y(), b.width(), b.height()};
+}
 QPainterPath toQt(const diagram::Road& road, double cornerRadius);
 
 inline QRectF squareAround(QPointF centre, double radius) {
@@ -149,7 +152,7 @@ public:
 
     // From now on the places of words are added here, roughly and in scene units, so that others
     // can keep clear of them.
-    void tellWords(QVector<QRectF>* into) { told_ = into; }
+    void tellWords(std::vector<diagram::Box>* into) { told_ = into; }
 
     QPainter& painter() const; // Only of a drawing that paints at once.
     const Look& look() const { return look_; }
@@ -217,7 +220,7 @@ private:
     double opacity_ = 1;
     QPointF origin_;
     double scale_ = 1;
-    QVector<QRectF>* told_ = nullptr;
+    std::vector<diagram::Box>* told_ = nullptr;
 };
 
 // The two usual kinds of small words.

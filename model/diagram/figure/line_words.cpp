@@ -2,6 +2,7 @@
 
 #include "diagram/application/text_layout.h"
 #include "diagram/figure/sketch.h"
+#include "diagram/layout/free_place.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -38,8 +39,7 @@ LineWords::LineWords(Board& board, double pageWidth) : board_(board), pageWidth_
 bool LineWords::isFree(const Box& place) const {
     const Box around{place.x - 3, place.y - 1, place.w + 6, place.h + 2};
     return united(board_.bounds, place).w <= std::max(pageWidth_, board_.bounds.w) &&
-           std::ranges::none_of(taken_, [&](const Box& box) { return box.intersects(around); }) &&
-           !isCrossed(around);
+           areaCoveredBy(around, taken_) == 0 && !isCrossed(around);
 }
 
 bool LineWords::isCrossed(const Box& place) const {
@@ -69,9 +69,7 @@ std::optional<Point> LineWords::placeBeside(Point from, Point to, Point size, do
             const Box place{corner.x, corner.y, size.x, size.y};
             const Box beyond = place.movedBy(aside * (apart / distance({}, aside)));
             const bool nearBox =
-                upright && at > 3 * nearFork && std::ranges::any_of(taken_, [&](const Box& box) {
-                    return box.intersects(grown(place, 9));
-                });
+                upright && at > 3 * nearFork && areaCoveredBy(grown(place, 9), taken_) > 0;
             // Words just below another line's branch would be read as that line's.
             const bool belowBranch = alone && upright &&
                                      from == board_.connectors[*alone].road.points.front() &&

@@ -54,17 +54,6 @@ void sketchPods(Sketch& sketch, const cluster::Picture& now, std::uint32_t machi
 // Returns a line for each workload whose pods run there: "web ×2".
 std::vector<std::string> podsInWordsAt(const cluster::Picture& now, std::uint32_t machine);
 
-// Removes machines until the others and a card that counts the removed ones fit into `places`.
-// Those for which `matters` holds go last, and the order stays. Returns how many were removed.
-template <class Machine>
-std::size_t keepMachines(std::vector<Machine>& machines, std::size_t places, const auto& matters) {
-    if (machines.size() <= places) return 0;
-
-    std::vector<Machine> kept = machines;
-    std::stable_partition(kept.begin(), kept.end(), matters);
-    kept.resize(places - 1);
-    return std::erase_if(machines, [&](const Machine& one) { return !base::isAmong(one, kept); });
-}
 std::string otherWorkersText(const Sketch& sketch, std::size_t count);
 void sketchOtherWorkers(Sketch& sketch, std::size_t count, const Box& box);
 

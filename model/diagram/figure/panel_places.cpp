@@ -2,11 +2,13 @@
 
 #include "base/strings.h"
 #include "diagram/figure/machine_cards.h"
+#include "diagram/machine/folding.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 #include "story/workload_pods.h"
 
 #include <algorithm>
+#include <numeric>
 #include <set>
 
 namespace maqueta::diagram {
@@ -98,10 +100,12 @@ PanelPlaces placesOf(const story::Storyboard& board, double width) {
 
     const std::vector<Box> free =
         machineRowSlots((cards.first.w + panelGap) * double(planes.size()), width);
-    out.machinesWithoutRow = keepMachines(
-        others, free.size(), [&](const std::string& name) { return getsRowFirst(board, name); });
+    std::vector<std::uint32_t> kept(others.size());
+    std::iota(kept.begin(), kept.end(), 0U);
+    const auto importance = [&](std::uint32_t i) { return int(getsRowFirst(board, others[i])); };
+    out.machinesWithoutRow = foldMachines(kept, {double(free.size()), 1, importance}).size();
     out.more = free.back();
-    for (const std::string& name : others) out.rows.emplace_back(name, free[out.rows.size()]);
+    for (const std::uint32_t i : kept) out.rows.emplace_back(others[i], free[out.rows.size()]);
 
     if (!out.rows.empty()) out.height = std::max(panelCard, out.rows.back().second.bottom());
     out.records = recordsOf(board);

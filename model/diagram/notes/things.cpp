@@ -2,6 +2,7 @@
 
 #include "base/strings.h"
 #include "diagram/application/board.h"
+#include "diagram/layout/free_place.h"
 #include "diagram/layout/layout.h"
 #include "diagram/notes/stand_ins.h"
 
@@ -205,39 +206,22 @@ Point Things::pointOf(const Anchor& anchor) const {
 }
 
 Box Things::freePlace(const Box& wanted) const {
-    constexpr double clearance = 5, step = 8;
-    constexpr int steps = 40;
-    const double leftmost = room.x + clearance;
-    const double rightmost = std::max(leftmost, room.right() - clearance - wanted.w);
-    Box first = wanted;
-    first.x = std::clamp(first.x, leftmost, rightmost);
-    first.y = std::max(first.y, room.y);
-    const Box area = grown(first, steps * step + clearance);
+    constexpr double clearance = 4, reach = 320;
+    constexpr std::size_t tries = 60;
     std::vector<Box> taken;
-    double bottom = first.y;
-    const auto avoid = [&](const Box& box) {
-        if (box.empty()) return;
-        bottom = std::max(bottom, box.bottom() + 2 * clearance);
-        if (box.intersects(area)) taken.push_back(grown(box, clearance));
-    };
     for (const Thing& thing : all)
-        if (!thing.surrounds) avoid(thing.box);
-    for (const Box& other : others) avoid(other);
+        if (!thing.surrounds) taken.push_back(grown(thing.box, clearance));
+    for (const Box& other : others)
+        if (!other.empty()) taken.push_back(grown(other, clearance));
 
-    Box best{first.x, std::max(bottom, room.bottom()), first.w, first.h};
-    double least = best.y - first.y;
-    for (int row = -steps; row <= steps; ++row)
-        for (int column = -steps; column <= steps; ++column) {
-            Box tried = first.movedBy({column * step, row * step});
-            tried.x = std::clamp(tried.x, leftmost, rightmost);
-            const double far = distance(tried.corner(), first.corner());
-            if (far >= least || tried.y < room.y ||
-                std::ranges::any_of(taken, [&](const Box& box) { return box.intersects(tried); }))
-                continue;
-            best = tried;
-            least = far;
-        }
-    return best;
+    // The page may grow at its bottom, where there is always room.
+    Box within{room.x + clearance, std::max(room.y, wanted.y - reach), room.w - 2 * clearance, 0};
+    double bottom = std::max(room.bottom(), wanted.y);
+    for (const Box& box : taken) bottom = std::max(bottom, box.bottom() + clearance);
+    within.h = bottom + wanted.h - within.y;
+
+    const Box best = bestPlaceNear(wanted, within, taken, tries);
+    return areaCoveredBy(best, taken) == 0 ? best : Box{best.x, bottom, best.w, best.h};
 }
 
 } // namespace maqueta::diagram

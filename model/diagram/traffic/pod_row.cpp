@@ -1,4 +1,5 @@
 // The pods on the cards of the Traffic view, and their labels.
+#include "diagram/layout/free_place.h"
 #include "diagram/machine/pod_line.h"
 #include "diagram/traffic/traffic_draft.h"
 
@@ -130,10 +131,7 @@ void addPodLabel(TrafficDraft& draft, std::int32_t pod, const std::string& text,
     for (const PodSlot& neighbour : card.pods)
         if (neighbour.nameBox.intersects(box)) box.y = neighbour.nameBox.bottom();
 
-    const auto isTaken = [&] {
-        return std::ranges::any_of(draft.podLabels,
-                                   [&](const Box& other) { return other.intersects(box); });
-    };
+    const auto isTaken = [&] { return areaCoveredBy(box, draft.podLabels) > 0; };
     if (isTaken()) box.y = box.bottom();
     if (isTaken() || box.bottom() > card.box.bottom()) return;
 

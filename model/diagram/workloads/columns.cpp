@@ -5,6 +5,7 @@
 #include "base/strings.h"
 #include "diagram/fleet/census.h"
 #include "diagram/fleet/group_members.h"
+#include "diagram/layout/free_place.h"
 #include "diagram/layout/named_parts.h"
 #include "diagram/machine/folding.h"
 #include "diagram/text/label_width.h"
@@ -310,9 +311,7 @@ double badgeHeightOf(const GridDraft& draft, double width) {
         const double wide = fault.kind || fault.process.valid() ? longBadge : usualBadge;
         const double middle = pitch * double(draft.columns.ofMachine[fault.machines.front()]);
         Box badge{middle - wide / 2, 0, wide, 0.9};
-        while (
-            std::ranges::any_of(badges, [&](const Box& other) { return other.intersects(badge); }))
-            badge.y += 1;
+        while (areaCoveredBy(badge, badges) > 0) badge.y += 1;
         badges.push_back(badge);
         rows = std::max(rows, badge.y + 1);
     }

@@ -76,7 +76,7 @@ diagram::Box takeOrStack(Placer& badges, const QList<QRectF>& places) {
     while (!badges.isFree(box)) box.translate(0, -box.height() - 2);
 
     badges.take(box);
-    return {box.x(), box.y(), box.width(), box.height()};
+    return fromQt(box);
 }
 
 // On the way between its two machines, where no other badge is yet.

@@ -109,7 +109,7 @@ DrawnPart drawnPartOf(const Item& item) {
     const Look& look = item.scene().look();
     DrawnPart drawn{item.key, item.part, item.target(), {}, item.change, item.level < level::dots};
     Drawing whole(drawn.primitives, look, item.strength());
-    whole.tellWords(&item.scene().placer().words());
+    whole.tellWords(&item.scene().placer().taken());
 
     const Drawing fresh =
         whole.within(item.units.origin, item.units.scale, item.units.lookOf(look));

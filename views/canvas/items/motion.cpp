@@ -68,7 +68,7 @@ RingPill placeWait(const Drawing& d, const CanvasScene& canvas, const diagram::R
     for (const QString& text : std::as_const(ways)) {
         const QRectF wanted = wantedPlaceOfWait(d, canvas, ring.machine, text);
         if (wanted.width() > near.width()) continue;
-        if (const QRectF box = canvas.placer().takeFreeNear(name + text, wanted, near);
+        if (const QRectF box = canvas.placer().takeNear(name + text, wanted, near, true);
             !box.isNull())
             return {&ring, box, text};
     }

@@ -162,7 +162,7 @@ void drawEntrance(Drawing& d, const Item& item) {
                       h);
     d.pill(pill, d(Tone::Panel), d(Tone::InkSoft), 1.2);
     d.label({pill.x() + h / 2, layout.highway.centre().y}, text, words);
-    item.scene().placer().words().append(pill);
+    item.scene().placer().take(pill);
 }
 
 // The road's right end tells how many visits are lost in all, and the largest of these losses. Or
@@ -212,7 +212,7 @@ void drawRoadNote(Drawing& d, const Item& item, const std::vector<diagram::Visit
     d.pill(pill, d(Tone::Panel), d(Tone::Failed), 1.4);
     drawLostVisit(d, {pill.x() + h / 2, y});
     d.label({pill.x() + h + 0.2 * px, y}, text, words);
-    item.scene().placer().words().append(pill);
+    item.scene().placer().take(pill);
 }
 
 void drawVisitDots(Drawing& d, const Item& item) {
@@ -220,7 +220,8 @@ void drawVisitDots(Drawing& d, const Item& item) {
     const cluster::Picture& picture = item.picture();
     const Look& look = d.look();
     // Dots pass below words, and below whatever else is read.
-    QVector<QRectF> covered = item.scene().placer().words();
+    QVector<QRectF> covered;
+    for (const diagram::Box& words : item.scene().placer().words()) covered << toQt(words);
     for (const diagram::WorkerCard& card : item.layout().workers)
         if (!card.isTile() && card.bars) covered << toQt(card.load).adjusted(0, 4, 0, -4);
     if (const diagram::Board* board = item.scene().board())

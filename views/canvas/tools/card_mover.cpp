@@ -91,8 +91,7 @@ QPointF CardMover::shiftToFreePlace(const Cards& cards, QPointF wanted) const {
     for (QRectF& other : others)
         if (!other.isEmpty()) other += QMarginsF(2, 2, 2, 2);
 
-    Placer placer;
-    placer.begin(others);
+    Placer placer(others);
     const QRectF within =
         scene().extent() + QMarginsF(all.width(), 0, all.width(), 2 * all.height());
     return placer.takeNear({}, all.translated(wanted), within | all.translated(wanted)).topLeft() -

@@ -25,8 +25,7 @@ QRectF labelPlace(QSizeF size, const QRectF& beside, const QRectF& view, const Q
             places << box;
         }
 
-    Placer placer;
-    placer.begin({beside.adjusted(-4, -4, 4, 4), spared});
+    const Placer placer({beside.adjusted(-4, -4, 4, 4), spared});
     return placer.bestOf(places);
 }
 
