@@ -6,6 +6,7 @@
 #include "diagram/export/outline_draft.h"
 #include "diagram/layout/named_parts.h"
 #include "diagram/machine/card_content.h"
+#include "diagram/text/picture_names.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 
@@ -106,14 +107,10 @@ private:
                      .box = row.side});
     }
     void zone(const std::string& label, const std::string& value, const Box& box) {
-        std::string name = label + ": " + value;
-        if (label.empty())
-            name = say({MAQUETA_TEXT("Outline", "zone {name}"), {{"name", value}}});
-        else if (value.empty())
-            name = say({MAQUETA_TEXT("Outline", "without {label}"), {{"label", label}}});
+
         add({.id = "zone/" + label + "/" + value,
              .kind = ShapeKind::Zone,
-             .name = std::move(name),
+             .name = titleOfGroup(label, value, options_.local),
              .box = box});
     }
 

@@ -3,6 +3,7 @@
 #include "base/quantity.h"
 #include "base/strings.h"
 #include "diagram/text/label_width.h"
+#include "diagram/text/picture_names.h"
 #include "picture/machine_marks.h"
 #include "picture/machine_state.h"
 
@@ -73,17 +74,15 @@ private:
         add(Kind::Silence, {whole, brief});
     }
 
-    // The end of "europe-west1-b" tells the zones of a region apart.
     void addZone() {
         const std::string& zone = machine_.spec.zone;
         if (zone.empty()) return;
 
-        const std::string end = zone.substr(zone.rfind('-') + 1);
-        const auto endsAlike = [&](const std::string& other) { return other.ends_with('-' + end); };
-        const bool endTells = std::ranges::count_if(source_.zones, endsAlike) == 1 && end != zone;
-        const char* pattern = MAQUETA_TEXT("Board", "zone {zone}");
-        MachineFact& fact = add(Kind::Plain, {{pattern, {{"zone", zone}}},
-                                              {pattern, {{"zone", endTells ? "…" + end : zone}}}});
+        MachineFact& fact = add(Kind::Plain, {});
+        fact.ways = {titleOfGroup({}, zone, source_.local)};
+        const std::string brief =
+            titleOfGroup({}, tellingEndOf(zone, source_.zones), source_.local);
+        if (labelWidth(brief, 1) < labelWidth(fact.ways.front(), 1)) fact.ways.push_back(brief);
         // The names of real nodes would leave no room for their zones, which a what-if is about.
         fact.isRequired = !machine_.spec.like.empty() && source_.zones.size() > 1;
     }

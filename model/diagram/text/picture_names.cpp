@@ -41,6 +41,23 @@ std::string namePrefixOf(std::span<const std::string> names) {
     return std::ranges::any_of(names, isLong) ? sharedPrefixOf(names) : "";
 }
 
+std::string titleOfGroup(std::string_view label, const std::string& value,
+                         const LocalPattern& local) {
+    const std::string key(label.substr(label.rfind('/') + 1));
+    if (!key.empty() && !value.empty()) return key + ": " + value;
+    if (!key.empty())
+        return localText({MAQUETA_TEXT("Board", "without {label}"), {{"label", key}}}, local);
+    if (value.empty()) return localText({MAQUETA_TEXT("Board", "no zone")}, local);
+    if (value.contains("zone")) return value;
+    return localText({MAQUETA_TEXT("Board", "zone {zone}"), {{"zone", value}}}, local);
+}
+
+std::string tellingEndOf(const std::string& zone, std::span<const std::string> zones) {
+    const std::string end = zone.substr(zone.rfind('-') + 1);
+    const auto endsAlike = [&](const std::string& other) { return other.ends_with('-' + end); };
+    return end != zone && std::ranges::count_if(zones, endsAlike) == 1 ? "…" + end : zone;
+}
+
 std::string withoutPrefix(const std::string& name, std::string_view prefix) {
     return !prefix.empty() && name.starts_with(prefix) ? "…" + name.substr(prefix.size()) : name;
 }

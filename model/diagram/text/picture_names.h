@@ -1,6 +1,7 @@
 // The names in a picture, from which a shortened name has to differ.
 #pragma once
 
+#include "diagram/text/local_text.h"
 #include "picture/picture.h"
 
 #include <span>
@@ -15,6 +16,13 @@ std::vector<std::string> machineAndWorkloadNamesOf(const cluster::Picture& pictu
 // names are short.
 std::string namePrefixOf(const cluster::Picture& picture);
 std::string namePrefixOf(std::span<const std::string> names);
+// Returns what the nodes with that value of a label are called: "disk: ssd", or "without disk".
+// Without a label the value is a zone: "zone a", but "zone-a".
+std::string titleOfGroup(std::string_view label, const std::string& value,
+                         const LocalPattern& local);
+// Returns "…1a" for "eu-central-1a" if no other of the zones ends so, and else all of the name.
+std::string tellingEndOf(const std::string& zone, std::span<const std::string> zones);
+
 // Puts "…" for the prefix, if the name has it.
 std::string withoutPrefix(const std::string& name, std::string_view prefix);
 

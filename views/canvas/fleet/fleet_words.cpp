@@ -1,15 +1,13 @@
 #include "views/canvas/fleet/fleet_words.h"
 
+#include "diagram/text/picture_names.h"
 #include "views/canvas/fleet/tile_painter.h"
 #include "views/canvas/words.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 namespace maqueta::views {
 namespace {
-
-QString shortLabel(const std::string& key) {
-    return toQString(key).section('/', -1);
-}
 
 QString joinedFacts(const QString& first, const QString& second) {
     return first + " · " + second;
@@ -23,26 +21,19 @@ QString fromTo(const QString& from, const QString& to) {
 
 QStringList namesOfZone(const diagram::Fleet& fleet, std::size_t zone) {
     const diagram::FleetGroup& group = fleet.zones[zone].group;
-    const QString label = shortLabel(fleet.labels.columns), name = toQString(group.name);
+
     if (group.merged > 0)
         return {CanvasText::tr("%1 more").arg(group.merged),
                 QStringLiteral("+%1").arg(group.merged)};
-    if (name.isEmpty() && fleet.zones.size() == 1) return {CanvasText::tr("all workers")};
-    if (name.isEmpty())
-        return {label.isEmpty() ? CanvasText::tr("no zone")
-                                : CanvasText::tr("without %1").arg(label),
-                QStringLiteral("–")};
-    QStringList names{label.isEmpty() ? CanvasText::tr("zone %1").arg(name)
-                                      : QStringLiteral("%1: %2").arg(label, name),
-                      name};
-    // The end of "eu-central-1a" tells the zones of a region apart.
-    const QString end = name.section('-', -1);
-    const auto endsAlike = [&](const diagram::FleetZone& other) {
-        return toQString(other.group.name).section('-', -1) == end;
-    };
-    if (end != name && std::ranges::count_if(fleet.zones, endsAlike) == 1)
-        names << QStringLiteral("…") + end;
-    return names;
+    if (group.name.empty() && fleet.zones.size() == 1) return {CanvasText::tr("all workers")};
+
+    const QString title =
+        toQString(diagram::titleOfGroup(fleet.labels.columns, group.name, modelText));
+    if (group.name.empty()) return {title, QStringLiteral("–")};
+
+    std::vector<std::string> all;
+    for (const diagram::FleetZone& other : fleet.zones) all.push_back(other.group.name);
+    return {title, toQString(group.name), toQString(diagram::tellingEndOf(group.name, all))};
 }
 
 QStringList countsOfZone(const diagram::FleetCount& count, const diagram::FleetCount* today) {
@@ -109,8 +100,8 @@ QString nameOfPool(const diagram::Fleet& fleet, std::size_t pool) {
     if (group.merged > 0 && fleet.pools.size() == 1)
         return CanvasText::tr("%n pools", nullptr, int(group.merged));
     if (group.merged > 0) return CanvasText::tr("%n more pools", nullptr, int(group.merged));
-    return group.name.empty() ? CanvasText::tr("without %1").arg(shortLabel(fleet.labels.rows))
-                              : toQString(group.name);
+    return toQString(group.name.empty() ? diagram::titleOfGroup(fleet.labels.rows, {}, modelText)
+                                        : group.name);
 }
 
 QString nodesText(std::size_t nodes) {

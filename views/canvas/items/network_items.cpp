@@ -1,12 +1,14 @@
 #include "views/canvas/items/network_items.h"
 
 #include "diagram/layout/route.h"
+#include "diagram/text/picture_names.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/legend/machine_signs.h"
 #include "views/canvas/view_items.h"
 #include "views/canvas/words.h"
 #include "views/style/drawing.h"
 #include "views/style/texts.h"
+#include "views/style/trace_words.h"
 
 #include <algorithm>
 
@@ -38,14 +40,6 @@ void writeSign(Drawing& d, const NetworkSign& sign) {
     d.label({sign.box.x() + aroundSign, sign.box.center().y()}, sign.text, signWords(d.look()));
 }
 
-// "zone a", "disk: ssd", "without disk"; of a key what follows its prefix.
-QString areaName(const diagram::ZoneArea& area) {
-    if (area.label.empty()) return CanvasText::tr("zone %1").arg(toQString(area.name));
-    const QString key = toQString(area.label).section('/', -1);
-    if (area.name.empty()) return CanvasText::tr("without %1").arg(key);
-    return QStringLiteral("%1: %2").arg(key, toQString(area.name));
-}
-
 void drawZones(Drawing& d, const Item& item) {
     const Look& look = d.look();
     for (const diagram::ZoneArea& zone : item.layout().zones) {
@@ -59,7 +53,7 @@ void drawZones(Drawing& d, const Item& item) {
                 if (const diagram::Point p = card.ramp.points[i - 1], q = card.ramp.points[i];
                     std::min(p.y, q.y) < line && std::max(p.y, q.y) > line - look.px(13))
                     ramps.append({std::min(p.x, q.x) - rampRoom, std::max(p.x, q.x) + rampRoom});
-        const QString name = areaName(zone);
+        const QString name = toQString(diagram::titleOfGroup(zone.label, zone.name, modelText));
         d.text({clearOf(ramps, b.x() + 14, d.width(name, words)), line}, name, words);
     }
 }
