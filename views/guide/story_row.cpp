@@ -4,6 +4,7 @@
 #include "views/chrome/widgets.h"
 #include "views/style/fonts.h"
 #include "views/style/glyphs.h"
+#include "views/style/text_wrap.h"
 
 #include <QAbstractItemView>
 
@@ -16,12 +17,10 @@ QFont storyTitleFont(const StoryRow& row) {
 
 // Where the title and the verdict stand in a row of that width.
 std::pair<QRect, QRect> storyRowBoxes(const StoryRow& row, int width) {
-    constexpr int mostLines = 3;
+
     const int left = scaled(row.step == 0 ? 27 : 37), room = std::max(1, width - left - 2);
     const auto heightOf = [&](const QString& text, const QFont& font, int wide) {
-        const QFontMetrics metrics(font);
-        const int whole = metrics.boundingRect(0, 0, wide, 0, Qt::TextWordWrap, text).height();
-        return text.isEmpty() ? 0 : std::min(whole, mostLines * metrics.lineSpacing());
+        return int(wrapText(text, font, wide).size()) * QFontMetrics(font).lineSpacing();
     };
 
     const int forTitle = row.step == 0 ? room - scaled(10) : room;
@@ -77,10 +76,10 @@ void StoryRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opti
 
     painter->setFont(storyTitleFont(row));
     painter->setPen(d(row.outcome == Ended ? Tone::InkSoft : Tone::Ink));
-    painter->drawText(title, Qt::TextWordWrap, row.title);
+    painter->drawText(title, wrapText(row.title, painter->font(), title.width()).join('\n'));
     painter->setFont(panelFont(13));
     painter->setPen(d(row.outcome == Met ? Tone::Running : Tone::InkSoft));
-    painter->drawText(verdict, Qt::TextWordWrap, row.verdict);
+    painter->drawText(verdict, wrapText(row.verdict, painter->font(), verdict.width()).join('\n'));
     painter->restore();
 }
 

@@ -50,6 +50,7 @@ struct Room {
     bool addWorker = false; // The row of workers ends with a button.
 
     bool empty() const { return w <= 0 || h <= 0; }
+    double readableWords() const { return 15 * lettering.letters; }   // Pixels, for a class.
     double largestWords() const { return largestScale * smallWords; } // In pixels.
     friend bool operator==(const Room&, const Room&) = default;
 };

@@ -254,7 +254,7 @@ std::vector<PlacedFact> placeFacts(const MachineFacts& facts, std::span<const Fa
 
 // A longer name is shortened to what tells it from the others.
 double widthOfName(const MachineFacts& facts) {
-    constexpr double longest = 12.5;
+    constexpr double longest = 20;
     return std::min(longest, machineNameWidth(facts.front().ways.back(), 1)) + factGap;
 }
 

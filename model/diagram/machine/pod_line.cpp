@@ -42,9 +42,11 @@ void placePodLine(const Box& room, std::vector<PodInLine> pods, const PodLineSty
                   WorkerCard& card) {
     using enum PodInLine::Name;
     const double words = card.words, counter = counterWidth * words;
+    const auto wholeWidthOf = [&](const PodInLine& each) {
+        return ((style.nameLines > 1 ? each.pod.broken : each.pod.name) + 0.4) * words;
+    };
     const auto widthOf = [&](const PodInLine& each) {
-        const double name = style.nameLines > 1 ? each.pod.broken : each.pod.name;
-        return std::max(std::min((name + 0.4) * words, room.w - counter), 2.4 * style.radius);
+        return std::max(std::min(wholeWidthOf(each), room.w - counter), 2.4 * style.radius);
     };
 
     std::size_t named = 0;
@@ -52,6 +54,9 @@ void placePodLine(const Box& room, std::vector<PodInLine> pods, const PodLineSty
     for (; named < pods.size(); taken += widthOf(pods[named++])) {
         double rest = widthOfSmallPods(pods.size() - named - 1, words);
         if (pods[named].name != Optional) rest = std::min(rest, counter);
+        // The first name may be shortened, unless it is only a bystander's.
+        const bool isCut = wholeWidthOf(pods[named]) > room.w - rest;
+        if (pods[named].name == Optional && isCut) break;
         if (pods[named].name != Needed && named > 0 && taken + widthOf(pods[named]) + rest > room.w)
             break;
     }

@@ -57,7 +57,7 @@ std::string headingOf(const ShapeSketch& sketch, const LogColumn& column) {
 }
 
 double widthOfColumn(const ShapeSketch& sketch, const LogColumn& column, bool isTold) {
-    constexpr double widest = 14;
+    constexpr double widest = 34;
     double width = sketch.widthOf(headingOf(sketch, column), boldText);
     for (const LogCell& cell : column.cells) {
         const CellWords words = wordsOfCell(sketch, column, cell);

@@ -32,7 +32,7 @@ StoreRoom storeRoomOf(const LayoutOptions& options, std::size_t members) {
     if (room.empty()) return {{.words = unfoldedWords}, usualStoreWidth, full};
 
     const double readable =
-        std::min({15 * room.lettering.letters, room.w / leastStoreWidth, room.h / least});
+        std::min({room.readableWords(), room.w / leastStoreWidth, room.h / least});
     const double roomy = std::min({room.w / usualStoreWidth, room.h / full, room.largestWords()});
     const Fit fit = fitOfText(room.lettering, std::max({roomy, readable, room.lettering.smallest}));
     const double pixels = fit.words * fit.scale;

@@ -78,17 +78,6 @@ std::string distinctMiddleOf(const std::string& name, std::span<const std::strin
            "…";
 }
 
-// Machines and workloads may be among `all`, so only names with the same first word count.
-std::string droppablePrefixOf(const std::string& name, std::span<const std::string> all) {
-    const std::string firstWord = name.substr(0, name.find('-')) + '-';
-    std::vector<std::string> relatives;
-    std::ranges::copy_if(all, std::back_inserter(relatives),
-                         [&](const std::string& other) { return other.starts_with(firstWord); });
-
-    const std::string prefix = sharedPiece(relatives, prefixesOf);
-    return name.starts_with(prefix) ? prefix : "";
-}
-
 std::string withoutMiddle(const std::string& name, std::span<const std::string> all,
                           const std::function<bool(const std::string&)>& fits) {
     constexpr std::size_t leastKept = 3, longestWhole = 5;
@@ -154,6 +143,17 @@ std::string textWithNamesUpTo(double widest, std::span<const NamedWord> words,
 
 std::string sharedPrefixOf(std::span<const std::string> names) {
     return sharedPiece(names, prefixesOf);
+}
+
+// Machines and workloads may be among `all`, so only names with the same first word count.
+std::string droppablePrefixOf(const std::string& name, std::span<const std::string> all) {
+    const std::string firstWord = name.substr(0, name.find('-')) + '-';
+    std::vector<std::string> relatives;
+    std::ranges::copy_if(all, std::back_inserter(relatives),
+                         [&](const std::string& other) { return other.starts_with(firstWord); });
+
+    const std::string prefix = sharedPiece(relatives, prefixesOf);
+    return name.starts_with(prefix) ? prefix : "";
 }
 
 std::string sharedEndingOf(std::span<const std::string> names) {

@@ -13,6 +13,9 @@ namespace maqueta::diagram {
 std::string sharedPrefixOf(std::span<const std::string> names);
 std::string sharedEndingOf(std::span<const std::string> names);
 
+// Returns the prefix that a shortened name loses first, or nothing.
+std::string droppablePrefixOf(const std::string& name, std::span<const std::string> all);
+
 // Returns the name if it fits. Otherwise returns as much of it as fits, with "…" for the rest. What
 // is kept tells it from each of `all`, where any choice does.
 std::string distinctPartOf(const std::string& name, std::span<const std::string> all,

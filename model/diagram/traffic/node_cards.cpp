@@ -3,6 +3,8 @@
 #include "diagram/layout/named_parts.h"
 #include "diagram/machine/folding.h"
 #include "diagram/machine/machine_forms.h"
+#include "diagram/text/picture_names.h"
+#include "diagram/text/short_names.h"
 #include "diagram/traffic/traffic_draft.h"
 #include "picture/machine_marks.h"
 #include "picture/machine_state.h"
@@ -98,7 +100,15 @@ WorkerCard nodeCardAt(const TrafficDraft& draft, std::uint32_t machine, const Bo
     card.lines.push_back(lineAbove(box, words));
 
     card.entry = {box.right() - (isAbove ? 3 : 1.3) * words, isAbove ? box.bottom() : box.y};
-    if (exists) card.ramp = {{card.entry, {card.entry.x, isAbove ? network.y : network.bottom()}}};
+    if (!exists) return card;
+
+    // The cable of a lower row runs between the cards above it.
+    card.ramp = {{card.entry}};
+    if (box.y > network.bottom() + box.h) {
+        const Point corner{box.right() + nodeGap * words / 2, box.y - 0.5 * words};
+        card.ramp.to(Road{{{card.entry.x, corner.y}, corner}});
+    }
+    card.ramp.to({card.ramp.points.back().x, isAbove ? network.y : network.bottom()});
     return card;
 }
 
@@ -167,17 +177,18 @@ void addFoldedWorkers(TrafficDraft& draft, const Box& box) {
     draft.traffic.foldedBox = box;
 }
 
-void addCardsInRow(TrafficDraft& draft, const std::vector<std::uint32_t>& machines,
-                   const Box& row) {
-    const double words = draft.sketch.words(), gap = nodeGap * words;
-    const auto count = static_cast<double>(machines.size());
-    const double pitch = (row.w + gap) / count;
-
-    Box box{row.centre().x - (count * pitch - gap) / 2, row.y, pitch - gap, row.h};
+// The rows have the same columns.
+void addCardsInRows(TrafficDraft& draft, const std::vector<std::uint32_t>& machines,
+                    std::span<const Box> rows) {
+    const double gap = nodeGap * draft.sketch.words();
+    const std::size_t columns = (machines.size() + rows.size() - 1) / rows.size();
+    const double pitch = (rows.front().w + gap) / double(columns);
+    std::size_t nth = 0;
     for (const CardContent& content :
          contentsOf(draft.picture, machines, {}, draft.layout.namePrefix).cards) {
-        addWorkerCard(draft, content, box);
-        box.x += pitch;
+        const Box& row = rows[nth / columns];
+        addWorkerCard(draft, content,
+                      {row.x + pitch * double(nth++ % columns), row.y, pitch - gap, row.h});
     }
 }
 
@@ -188,37 +199,68 @@ void addNamedCards(TrafficDraft& draft, Box row) {
     if (nodes.empty()) return;
 
     row.w = static_cast<double>(nodes.size()) * namedNode * draft.sketch.words();
-    addCardsInRow(draft, nodes, row);
+    addCardsInRows(draft, nodes, {&row, 1});
 }
 
-void addWorkerRow(TrafficDraft& draft, std::vector<std::uint32_t> workers,
-                  const std::function<int(std::uint32_t)>& claims, Box row) {
+// A worker is folded before its name loses more than the prefix that it shares with others.
+double leastCardWidthOf(const TrafficDraft& draft, std::span<const std::uint32_t> workers) {
+    constexpr double longestName = 20;
+    const double words = draft.sketch.words();
+    const std::vector<std::string> names = machineAndWorkloadNamesOf(draft.picture);
+    double name = 0;
+    for (const std::uint32_t i : workers.first(std::min(workers.size(), mostCards))) {
+        const std::string host(hostOf(draft.picture.machines[i].spec.name));
+        name = std::max(name,
+                        machineNameWidth(withoutPrefix(host, droppablePrefixOf(host, names)), 1));
+    }
+
+    const double usual = draft.options.onPaper ? 11.5 : 12.5; // Paper has no switch.
+    return std::max(usual * words,
+                    (std::min(name, longestName) + wayRoom) * words + nameAt + switchRoom + 5);
+}
+
+std::size_t addWorkerRows(TrafficDraft& draft, std::vector<std::uint32_t> workers,
+                          const std::function<int(std::uint32_t)>& claims, std::vector<Box> rows) {
     const double words = draft.sketch.words(), gap = nodeGap * words;
-    const double least = (draft.options.onPaper ? 11.5 : 12.5) * words + gap; // It has no switch.
-    const auto fitting = [&](double width) {
-        return std::max<std::size_t>(std::size_t((width + gap) / least), 2);
+    const double least = leastCardWidthOf(draft, workers) + gap;
+    const auto fitting = [&](double spared) {
+        return rows.size() *
+               std::max<std::size_t>(std::size_t((rows.front().w - spared + gap) / least), 2);
     };
     const auto takeFromRight = [&](double width) {
-        row.w -= width + gap;
-        return Box{row.right() + gap, row.y, width, row.h};
+        for (Box& row : rows) row.w -= width + gap;
+        return Box{rows.front().right() + gap, rows.front().y, width, rows.front().h};
     };
+    const std::size_t inRow = fitting(0) / rows.size();
+    rows.resize(std::clamp<std::size_t>((workers.size() + inRow - 1) / inRow, 1, rows.size()));
 
-    if (draft.options.room.addWorker &&
-        fitting(row.w - addButtonWidth * words - gap) >= workers.size())
+    if (draft.options.room.addWorker && fitting(addButtonWidth * words + gap) >= workers.size())
         draft.layout.addWorker = takeFromRight(addButtonWidth * words);
-    if (workers.size() > fitting(row.w)) {
+    if (workers.size() > fitting(0)) {
         const Box folded = takeFromRight(foldedWidth * words);
-        draft.traffic.folded = foldMachines(
-            workers, {double(std::min(fitting(row.w), workers.size() - 1)), 0, claims});
+        draft.traffic.folded =
+            foldMachines(workers, {double(std::min(fitting(0), workers.size() - 1)), 0, claims});
         addFoldedWorkers(draft, folded);
     }
-    if (!workers.empty()) addCardsInRow(draft, workers, row);
+    if (!workers.empty()) addCardsInRows(draft, workers, rows);
+    return rows.size();
 }
 
 } // namespace
 
-void addNodeCards(TrafficDraft& draft, Box row) {
-    if (!draft.options.only.empty()) return addNamedCards(draft, row);
+Road wayToNetwork(const WorkerCard& card, Point from, double y) {
+    Road way{{from}};
+    if (const std::vector<Point>& cable = card.ramp.points; cable.size() > 2)
+        way.to(Road{{{from.x, cable[1].y}, cable[2]}});
+    way.to({way.points.back().x, y});
+    return way;
+}
+
+std::size_t addNodeCards(TrafficDraft& draft, std::span<const Box> rows) {
+    if (!draft.options.only.empty()) {
+        addNamedCards(draft, rows.front());
+        return 1;
+    }
 
     std::vector<std::uint32_t> below, above;
     for (std::uint32_t i = 0; i < draft.picture.machines.size(); ++i) {
@@ -236,8 +278,10 @@ void addNodeCards(TrafficDraft& draft, Box row) {
     foldMachines(above, {std::clamp(spare / 17, asksDns ? 1.0 : 0.0, 2.0), 0, claims});
 
     for (const std::uint32_t machine : above) addDnsCard(draft, machine);
-    addWorkerRow(draft, std::move(below), claims, row);
+    const std::size_t taken =
+        addWorkerRows(draft, std::move(below), claims, {rows.begin(), rows.end()});
     std::ranges::sort(draft.layout.workers, {}, &WorkerCard::machine);
+    return taken;
 }
 
 // Only rules that a packet passes reach across its way.

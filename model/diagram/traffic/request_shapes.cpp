@@ -54,21 +54,25 @@ private:
 
     Road toNetwork(const RequestPlace& place) const {
         const Box& network = draft_.layout.highway;
-        const auto straightFrom = [&](double x, double y) {
-            return Road{{{x, y}, {x, network.centre().y}}};
-        };
-        if (place.kind == PlaceKind::Outside)
-            return straightFrom(outside_.right() - outside_.h / 2, outside_.bottom());
+        if (place.kind == PlaceKind::Outside) {
+            const double x = outside_.right() - outside_.h / 2;
+            return {{{x, outside_.bottom()}, {x, network.centre().y}}};
+        }
 
         const WorkerCard* card = draft_.cardOf(place.machine);
         if (!card) return {{{network.right(), network.centre().y}}};
-        const double x = card->entry.x, lane = draft_.laneOf(*card);
-        if (place.kind == PlaceKind::Rules) return straightFrom(x, card->proxy.y);
+        const auto upFrom = [&](double y) {
+            return wayToNetwork(*card, {card->entry.x, y}, network.centre().y);
+        };
+        if (place.kind == PlaceKind::Rules) return upFrom(card->proxy.y);
 
         const std::optional<Point> top = topOf(place);
-        if (!top) return straightFrom(x, card->entry.y);
-        if (card->proxy.empty()) return straightFrom(x, draft_.dns.at(card->machine).bottom());
-        return {{*top, {top->x, lane}, {x, lane}, {x, network.centre().y}}};
+        if (!top) return upFrom(card->entry.y);
+        if (card->proxy.empty()) return upFrom(draft_.dns.at(card->machine).bottom());
+
+        Road way{{*top, {top->x, draft_.laneOf(*card)}}};
+        way.to(upFrom(draft_.laneOf(*card)));
+        return way;
     }
 
     const TrafficDraft& draft_;
@@ -159,7 +163,7 @@ void addRulesOnWay(TrafficDraft& draft, const ToldRequest& told) {
 }
 
 void addRanges(TrafficDraft& draft, const cluster::RequestLeg& leg) {
-    const double words = draft.sketch.words(), top = draft.layout.highway.bottom();
+    const double words = draft.sketch.words(), above = draft.size(1.6, 2.8);
     for (const WorkerCard& card : draft.layout.workers) {
         const cluster::MachinePicture& node = draft.picture.machines[card.machine];
         const bool hasBadge = std::ranges::any_of(draft.picture.faults, [&](const auto& fault) {
@@ -170,7 +174,7 @@ void addRanges(TrafficDraft& draft, const cluster::RequestLeg& leg) {
         const bool isTarget = node.spec.name == leg.toNode;
         const double width = draft.sketch.widthOf(node.podCidr, boldText) + words,
                      height = draft.size(1.4, 1.9);
-        const Box box{card.entry.x - 0.8 * words - width, (top + card.box.y - height) / 2, width,
+        const Box box{card.entry.x - 0.8 * words - width, card.box.y - (above + height) / 2, width,
                       height};
         draft.sketch.addLabel({isTarget ? Form::Pill : Form::Words, box, Look::Strong},
                               node.podCidr, isTarget ? boldText : softText);

@@ -185,20 +185,22 @@ private:
                 {});
 
         const double lane = draft_.layout.highway.y + 0.3 * draft_.layout.highway.h;
-        const auto leadTo = [&](Point end) {
-            addEntering(
-                {{{box.centre().x, box.bottom()}, {box.centre().x, lane}, {end.x, lane}, end}},
-                static_cast<double>(feeding_.front()->perSecond));
+        const auto leadAlong = [&](const Road& back) {
+            Road way{{{box.centre().x, box.bottom()}, {box.centre().x, lane}}};
+            way.to(back.reversed());
+            addEntering(std::move(way), static_cast<double>(feeding_.front()->perSecond));
         };
         for (const WorkerCard& card : draft_.layout.workers)
             if (!card.proxy.empty() && getsVisitors(picture_.machines[card.machine]))
-                leadTo({card.entry.x, sends(card) ? card.proxy.y : card.entry.y});
+                leadAlong(wayToNetwork(
+                    card, {card.entry.x, sends(card) ? card.proxy.y : card.entry.y}, lane));
 
         const auto isEntry = [&](std::uint32_t machine) {
             return getsVisitors(picture_.machines[machine]);
         };
+        const Box& folded = draft_.traffic.foldedBox;
         if (std::ranges::any_of(draft_.traffic.folded, isEntry))
-            leadTo({draft_.traffic.foldedBox.centre().x, draft_.traffic.foldedBox.y});
+            leadAlong({{{folded.centre().x, folded.y}, {folded.centre().x, lane}}});
     }
 
     void addPodStream(const WorkerCard& card, const PodSlot& slot) {
@@ -241,14 +243,11 @@ private:
 
         const double lane = draft_.layout.highway.y + 0.72 * draft_.layout.highway.h;
         for (const WorkerCard& card : draft_.layout.workers) {
-            const double x = card.box.right() - 0.55 * words_;
-            if (sends(card))
-                sketch_.add(
-                    DrawnLine{DrawnLine::Kind::Loss,
-                              {{{x, card.proxy.y}, {x, lane}, {lost.entry.x, lane}, lost.entry}},
-                              {},
-                              perSecond,
-                              false});
+            if (!sends(card)) continue;
+
+            Road way = wayToNetwork(card, {card.box.right() - 0.55 * words_, card.proxy.y}, lane);
+            way.to(wayToNetwork(lost, lost.entry, lane).reversed());
+            sketch_.add(DrawnLine{DrawnLine::Kind::Loss, std::move(way), {}, perSecond, false});
         }
         sketch_.addEnd(Form::Cross, lost.entry);
     }

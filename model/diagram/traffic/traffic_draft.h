@@ -36,8 +36,11 @@ struct TrafficDraft {
     double laneOf(const WorkerCard& card) const { return card.proxy.bottom() + size(0.4, 0.7); }
 };
 
-// node_cards.cpp
-void addNodeCards(TrafficDraft& draft, Box row);
+// node_cards.cpp. Takes as few of the rows as it needs, and returns their number.
+std::size_t addNodeCards(TrafficDraft& draft, std::span<const Box> rows);
+// Returns the way from a point on a card to the height `y` of the network. It leaves the card
+// vertically, and passes the cards of other rows where its cable does.
+Road wayToNetwork(const WorkerCard& card, Point from, double y);
 void addRules(TrafficDraft& draft, const WorkerCard& card, DrawnShape::Look look);
 // pod_row.cpp
 void addPodRow(TrafficDraft& draft, WorkerCard& card, const CardContent& content);

@@ -26,6 +26,7 @@ struct TrafficRoom {
     Fit fit;
     double width = 0;
     double roomy = 1;
+    std::size_t workerRows = 1;
 };
 
 TrafficRoom trafficRoomOf(const LayoutOptions& options) {
@@ -38,16 +39,17 @@ TrafficRoom trafficRoomOf(const LayoutOptions& options) {
     };
 
     // Rows get lower before text gets smaller than a class can read.
-    const double readable =
-        std::min(15 * room.lettering.letters, pixelsFor(leastColumns, allRows.low));
+    const double readable = std::min(room.readableWords(), pixelsFor(leastColumns, allRows.low));
     const Fit fit =
         fitOfText(room.lettering,
                   std::max({std::min(pixelsFor(usualColumns, allRows.full), room.largestWords()),
                             readable, room.lettering.smallest}));
     const double pixels = fit.words * fit.scale;
+    const double height = room.h / pixels - legend;
+    const double spare = std::max(0.0, height - allRows.full);
     return {fit, std::max(room.w / pixels, 40.0),
-            std::clamp((room.h / pixels - legend - allRows.low) / (allRows.full - allRows.low), 0.0,
-                       1.0)};
+            std::clamp((height - allRows.low) / (allRows.full - allRows.low), 0.0, 1.0),
+            1 + std::size_t(spare / (linksRow.full + workersRow.full))};
 }
 
 // Services follow their workloads' order. Those without a workload come last. Without a cast
@@ -180,7 +182,9 @@ Layout trafficLayoutOf(const cluster::Picture& picture, const LayoutOptions& opt
     layout.list = addServiceBand(draft.sketch, band, next(betweenRows, recordsRow));
     draft.middle = next(betweenRows, middleRow);
     addNetwork(draft, next(betweenRows, networkRow));
-    addNodeCards(draft, next(linksRow, workersRow));
+    std::vector<Box> rows;
+    while (rows.size() < room.workerRows) rows.push_back(next(linksRow, workersRow));
+    row = rows[addNodeCards(draft, rows) - 1];
     layout.gaps = gapsOf(picture, layout);
 
     if (request)

@@ -1,4 +1,4 @@
-// The columns of the grid. With more workers they narrow, and beyond eight they are zones.
+// The columns of the grid. With more workers they narrow, and then they are zones.
 #include "diagram/workloads/grid_draft.h"
 
 #include "api/names.h"
@@ -117,12 +117,12 @@ std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture,
 }
 
 // How many columns of workers and zones fit beside the others, at the smallest text. At least two.
-std::size_t roomForColumns(const LayoutOptions& options, GridColumns columns) {
+std::size_t roomForColumns(const LayoutOptions& options, GridColumns columns, double records) {
     columns.workers.resize(mostWorkerColumns);
     if (options.room.empty()) return columns.workers.size();
 
     const double width = options.room.w / options.room.lettering.smallest;
-    while (columns.workers.size() > 2 && columns.leastWidth(narrowestRecords) > width)
+    while (columns.workers.size() > 2 && columns.leastWidth(records) > width)
         columns.workers.pop_back();
     return columns.workers.size();
 }
@@ -160,6 +160,16 @@ ColumnStyle styleOfColumns(const cluster::Picture& picture, const LayoutOptions&
             style.makeRoomFor(factsOf(*other, {*options.compared, options.local, false}));
     }
     return style;
+}
+
+// A large screen has a column for each of many workers, if a class can still read their names.
+bool hasRoomForAll(const cluster::Picture& picture, const LayoutOptions& options,
+                   GridColumns columns) {
+    if (options.room.empty() || columns.workers.size() > mostCards) return false;
+
+    columns.style = styleOfColumns(picture, options, columns.workers);
+    return columns.widthWithWholeNames(usualRecords) * options.room.readableWords() <=
+           options.room.w;
 }
 
 double leastColumnOf(const LayoutOptions& options) {
@@ -257,7 +267,7 @@ double GridColumns::roomyWidth() const {
 }
 
 GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& options,
-                          WorkloadsLayout& grid) {
+                          double records, WorkloadsLayout& grid) {
     const auto table = cluster::podTableOf(picture);
     GridColumns columns;
     std::vector<std::uint32_t> others;
@@ -270,8 +280,9 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
 
     columns.leastColumn = leastColumnOf(options);
     columns.zones = others.empty() ? 0 : 1;
-    const std::size_t room = roomForColumns(options, columns);
-    if (columns.workers.size() > std::max(room, mostPickedWorkers + 1)) {
+    const std::size_t room = roomForColumns(options, columns, records);
+    if (columns.workers.size() > std::max(room, mostPickedWorkers + 1) &&
+        !hasRoomForAll(picture, options, columns)) {
         grid.zones.labels = options.fleet;
         groupWorkers(picture, options, room, columns, grid);
     }

@@ -16,7 +16,7 @@ class FrameBuilder;
 struct Layout;
 struct LayoutOptions;
 
-// With more workers than this, columns are zones.
+// With more workers than this, columns are zones, unless the room is wide enough for all.
 inline constexpr std::size_t mostWorkerColumns = 8;
 // The key of the handle that shows the rows for which there is no room.
 inline constexpr const char* allGridRows = "*";

@@ -6,7 +6,7 @@
 
 namespace maqueta::cluster {
 
-inline constexpr std::size_t mostKeyRows = 16;
+inline constexpr std::size_t mostKeyRows = 40; // They fill a screen that is 1440 pixels high.
 
 // Null where that revision did not change the key, or has been compacted.
 const store::Change* changeAt(const store::Mvcc& data, std::int64_t revision,

@@ -1,4 +1,5 @@
 // etcd's snapshots. Each can be dragged onto the control plane.
+#include "diagram/text/picture_names.h"
 #include "diagram/text/short_names.h"
 #include "views/canvas/canvas_scene.h"
 #include "views/canvas/control_plane/band_items.h"
@@ -59,10 +60,13 @@ void drawSnapshotWorkloads(Drawing& d, const CanvasScene& scene,
 
         d.stroke(hexagon(at, 0.42 * px), workloadHue(hue, d.look().theme), 1.5);
         const std::string wanted = workload->lasts() ? " ×" + std::to_string(workload->wanted) : "";
-        d.label(at + QPointF(0.8 * px, 0),
-                toQString(
-                    diagram::withShorterName(workload->name + wanted, workload->name, names, fits)),
-                words);
+        // The count gives way before the name loses more than its prefix.
+        const std::string& name = workload->name;
+        const bool hasCount =
+            fits(diagram::withoutPrefix(name, diagram::droppablePrefixOf(name, names)) + wanted);
+        const std::string text =
+            diagram::withShorterName(hasCount ? name + wanted : name, name, names, fits);
+        d.label(at + QPointF(0.8 * px, 0), toQString(text), words);
     }
 }
 
