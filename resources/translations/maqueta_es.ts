@@ -1509,6 +1509,14 @@
         <source>new</source>
         <translation>nuevo</translation>
     </message>
+    <message>
+        <source>without {label}</source>
+        <translation>sin {label}</translation>
+    </message>
+    <message>
+        <source>no zone</source>
+        <translation>sin zona</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>
@@ -1743,10 +1751,6 @@
     <message>
         <source>believes it leads</source>
         <translation>cree que lidera</translation>
-    </message>
-    <message>
-        <source>without %1</source>
-        <translation>sin %1</translation>
     </message>
     <message>
         <source>%1 of %2</source>
@@ -2008,10 +2012,6 @@
     <message>
         <source>all workers</source>
         <translation>todos los workers</translation>
-    </message>
-    <message>
-        <source>no zone</source>
-        <translation>sin zona</translation>
     </message>
     <message>
         <source>%1 NotReady</source>
@@ -10018,14 +10018,6 @@
     <message>
         <source>Virtual network</source>
         <translation>Red virtual</translation>
-    </message>
-    <message>
-        <source>zone {name}</source>
-        <translation>zona {name}</translation>
-    </message>
-    <message>
-        <source>without {label}</source>
-        <translation>sin {label}</translation>
     </message>
     <message>
         <source>You · kubectl</source>

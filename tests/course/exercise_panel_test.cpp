@@ -153,12 +153,14 @@ private Q_SLOTS:
         QCOMPARE(solved.size(), 1);
         auto* marks = stage.canvas()->findChild<views::GoalMarks*>();
         stage.canvas()->viewport()->repaint();
-        for (const QRectF& words :
+        for (const diagram::Box& words :
              static_cast<views::CanvasScene*>(stage.canvas()->QGraphicsView::scene())
                  ->placer()
                  .words())
-            QVERIFY(
-                !stage.canvas()->viewportTransform().mapRect(words).intersects(marks->boxOf(0)));
+            QVERIFY(!stage.canvas()
+                         ->viewportTransform()
+                         .mapRect(views::toQt(words))
+                         .intersects(marks->boxOf(0)));
         QTest::mouseClick(stage.canvas()->viewport(), Qt::LeftButton, {},
                           marks->boxOf(0).center().toPoint());
         QVERIFY(marks->marks().front().chosen);

@@ -46,7 +46,7 @@ private Q_SLOTS:
             const diagram::WorkerCard* inside = layout.worker(plane.machine);
             if (!inside) QFAIL("The control plane has no room for pods.");
 
-            QVERIFY(inside->power.empty() && inside->ramp.points.empty());
+            QVERIFY(inside->power.empty() && inside->cable.points.empty());
             QVERIFY(!inside->pods.empty() && inside->podsUnseen == 0);
             for (const diagram::PodSlot& pod : inside->pods)
                 QVERIFY(plane.box.contains(pod.at) && !plane.plane.contains(pod.at));

@@ -96,11 +96,11 @@ private Q_SLOTS:
         const diagram::Gap& gap = set.layout.gaps[0];
         QVERIFY(gap.x.has_value());
         QVERIFY(gap.leftIsA);
-        QVERIFY(gap.ramps.empty());
-        const auto ramp = [&](const auto& card) { return card.ramp.points.back().x; };
+        QVERIFY(gap.cables.empty());
+        const auto cable = [&](const auto& card) { return card.cable.points.back().x; };
         for (const std::size_t i : {0U, 1U}) {
-            QVERIFY((ramp(set.layout.controlPlanes()[i]) < *gap.x) == (i == 0));
-            QVERIFY((ramp(set.layout.workers[i]) < *gap.x) == (i == 0));
+            QVERIFY((cable(set.layout.controlPlanes()[i]) < *gap.x) == (i == 0));
+            QVERIFY((cable(set.layout.workers[i]) < *gap.x) == (i == 0));
         }
         set.send(0, 2, 1.0, 1.5).loss = network::Loss::Partition; // from cp-1 to cp-2
         const Pose bursting = set.at_(1.65);
@@ -114,8 +114,8 @@ private Q_SLOTS:
         set.picture.machines[2].spec.zone = "a";
         set.picture.machines[3].spec.zone = "b";
         set.layout = diagram::layoutOf(set.picture);
-        QVERIFY(set.layout.zones.empty()); // no room for their names below the highway
-        const double y = set.layout.highway.bottom() + 48;
+        QVERIFY(set.layout.zones.empty()); // no room for their names below the network
+        const double y = set.layout.network.bottom() + 48;
         diagram::LayoutOptions options;
         options.positions["worker-1"] = {16, y};
         options.positions["worker-2"] = {400, y};
@@ -144,7 +144,7 @@ private Q_SLOTS:
         }
         // Neither what all share, nor what each has for itself.
         QCOMPARE(diagram::labelsThatTellApart(set.picture), std::vector<std::string>{"disk"});
-        const double y = diagram::layoutOf(set.picture).highway.bottom() + 48;
+        const double y = diagram::layoutOf(set.picture).network.bottom() + 48;
         diagram::LayoutOptions options;
         options.positions["worker-1"] = {16, y};
         options.positions["worker-2"] = {292, y};
@@ -167,10 +167,10 @@ private Q_SLOTS:
         cut.others = {3};
         set.picture.faults.push_back(cut);
         set.layout = diagram::layoutOf(set.picture);
-        // worker-2 stands between the two control planes' ramps.
+        // worker-2 stands between the two control planes' cables.
         QCOMPARE(set.layout.gaps.size(), std::size_t(1));
         QVERIFY(!set.layout.gaps[0].x);
-        QCOMPARE(set.layout.gaps[0].ramps, std::vector<std::uint32_t>{3});
+        QCOMPARE(set.layout.gaps[0].cables, std::vector<std::uint32_t>{3});
     }
 
     void atMostFiveMoveAloneAndNothingIsLeftOut() {

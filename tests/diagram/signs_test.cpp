@@ -115,7 +115,7 @@ private Q_SLOTS:
         QCOMPARE(first.missed[0].count, 1);
         QVERIFY(first.missed[0].opacity > 0 && first.missed[0].opacity < 1);
         const diagram::WorkerCard* card = set.layout.worker(3);
-        QVERIFY(near(first.missed[0].at, card->ramp.at(0.5)));
+        QVERIFY(near(first.missed[0].at, card->cable.at(0.5)));
         QCOMPARE(set.at_(22.9).missed[0].count, 2);
         QCOMPARE(set.at_(50).missed[0].count, 4);
         QCOMPARE(set.at_(50).missed[0].opacity, 1.0);

@@ -286,15 +286,15 @@ private Q_SLOTS:
     void noTwoHaveOneId() {
         Picture picture = clusterOf(3);
         for (const char* name : {"a", "a#2", "a", "a", "a#2"}) addPod(picture, name, 4, "web");
-        picture.machines[5].spec.name = "worker-1"; // so its ramp is called as the first one's
+        picture.machines[5].spec.name = "worker-1"; // so its cable is called as the first one's
         picture.machines[6].spec.name = "worker-1#2";
         const auto cells = cellsOf(diagram::writeDrawIo(outlineOf(picture)));
         for (const char* id : {"a", "a#2", "a#3", "a#4", "a#2#2"})
             QVERIFY2(cells.value(QStringLiteral("pod/default/%1").arg(id)).vertex, id);
-        int ramps = 0;
+        int cables = 0;
         for (auto it = cells.begin(); it != cells.end(); ++it)
-            ramps += it->edge && it.key().startsWith("ramp/worker-1");
-        QCOMPARE(ramps, 3);
+            cables += it->edge && it.key().startsWith("ramp/worker-1");
+        QCOMPARE(cables, 3);
     }
 
     void whatIsBrokenLooksSo() {

@@ -164,7 +164,7 @@ private Q_SLOTS:
     }
 
     void roadsAndCardsHaveEdges() {
-        for (const Tone line : {Tone::Border, Tone::RoadLine, Tone::Ramp, Tone::Bar})
+        for (const Tone line : {Tone::Border, Tone::RoadLine, Tone::Cable, Tone::Bar})
             for (const Tone ground : {Tone::Canvas, Tone::Panel}) holds(line, ground, 3.0);
     }
 

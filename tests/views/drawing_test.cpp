@@ -263,10 +263,10 @@ private Q_SLOTS:
                 const QPointF at = views::missedPlace(scene, missed, views::badgesOf(scene));
                 const QRectF sign(at - QPointF(8, 8), QSizeF(16, 16));
                 const diagram::WorkerCard* card = scene.layout().worker(missed.machine);
-                // It lies on its road, or where that meets the highway.
-                const auto [from, to] = std::minmax(card->entry.x, card->ramp.points.back().x);
+                // It lies on its road, or where that meets the network.
+                const auto [from, to] = std::minmax(card->entry.x, card->cable.points.back().x);
                 QVERIFY(at.x() >= from && at.x() <= to);
-                QVERIFY(at.y() < card->box.y && at.y() > scene.layout().highway.y);
+                QVERIFY(at.y() < card->box.y && at.y() > scene.layout().network.y);
                 for (const quint32 fault : {0U, 1U})
                     QVERIFY2(
                         !scene.boxOf({.kind = Part::Kind::Fault, .fault = fault}).intersects(sign),

@@ -178,7 +178,7 @@ private Q_SLOTS:
         QSignalSpy cut(canvas_.get(), &CanvasView::cutWanted);
         Drag drag(surface(), "partition");
         QVERIFY(!drag.over(bareSpotOf("worker-1")));
-        // Between the ramps of worker-1 and worker-2.
+        // Between the cables of worker-1 and worker-2.
         const double x = canvas_->boxOf(machine("worker-1")).right() + 8;
         const double y = canvas_->boxOf({.kind = Part::Kind::Network}).center().y();
         QVERIFY(drag.drop(onScreen({x, y})));

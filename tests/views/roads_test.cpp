@@ -178,7 +178,7 @@ private Q_SLOTS:
         QVERIFY2(nothingCrossed(stage.here()), qPrintable(wrong_));
         stage.run(sim::seconds(60));
         QVERIFY2(nothingCrossed(stage.here()), qPrintable(wrong_));
-        // Zones apart, with their names; a worker above the highway. All of that is high: in a low
+        // Zones apart, with their names; a worker above the network. All of that is high: in a low
         // window it is too small for words.
         if (size.height() < 500) return;
         views::Frame frame = stage.here();

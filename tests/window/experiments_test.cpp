@@ -148,7 +148,7 @@ private Q_SLOTS:
     void aPodInTheBinIsDeleted() {
         const std::string name = mailPod().name;
         QVERIFY(drop(draggedPod(), {stage_.canvas()->viewport()->width() - 60,
-                                    inView(views::toQt(scene().layout().highway).center()).y()}));
+                                    inView(views::toQt(scene().layout().network).center()).y()}));
         runFor(60);
         QVERIFY(!stage_.picture().pod("default", name));
     }

@@ -64,7 +64,8 @@ private:
         QTRY_VERIFY_WITH_TIMEOUT(!stage_.now().playing, waitMs);
     }
 
-    // Once a member is missing, the rail says how many must agree, however small the picture is.
+    // Once a member is missing, the state of etcd says how many must agree, however small the
+    // picture is.
     void checkRail(std::size_t members) {
         std::vector<views::Written> words;
         stage_.canvas()->recordWords(&words);

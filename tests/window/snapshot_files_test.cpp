@@ -74,10 +74,10 @@ private Q_SLOTS:
     }
 
     void onePhotoIsSavedByItsMenu() {
-        const Part photo{.kind = Part::Kind::Snapshot, .snapshot = 1};
+        const Part snapshotCard{.kind = Part::Kind::Snapshot, .snapshot = 1};
         choose(path("menu.snapshot"), [&] {
             QMenu menu;
-            stage_.window().findChild<app::Acts*>()->fillMenu(menu, photo, {});
+            stage_.window().findChild<app::Acts*>()->fillMenu(menu, snapshotCard, {});
             for (QAction* action : menu.actions())
                 if (action->text().contains("Save snapshot 1 as file")) action->trigger();
         });

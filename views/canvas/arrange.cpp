@@ -130,13 +130,13 @@ std::map<std::string, diagram::Point> arranged(Arrangement how, const std::strin
     double top = cell.y;
     for (const diagram::WorkerCard& card : now.workers) top = std::min(top, card.box.y);
     // Zones and labels are areas with their names above the cards.
-    top = std::max(top, now.highway.bottom() + (how == Arrangement::Grid ? 1 : 3) * gridStep);
+    top = std::max(top, now.network.bottom() + (how == Arrangement::Grid ? 1 : 3) * gridStep);
     // A grid as wide as it is high, in the middle; groups are two cards wide, from the left.
     const auto square =
         static_cast<std::size_t>(std::ceil(std::sqrt(static_cast<double>(now.workers.size()))));
     const double gridWidth = static_cast<double>(square) * (cell.w + gridStep) - gridStep;
-    double x = how == Arrangement::Grid ? toGrid(now.highway.centre().x - gridWidth / 2)
-                                        : now.highway.x + gridStep / 2;
+    double x = how == Arrangement::Grid ? toGrid(now.network.centre().x - gridWidth / 2)
+                                        : now.network.x + gridStep / 2;
     for (const auto& [name, machines] : groups) {
         const std::size_t columns =
             how == Arrangement::Grid ? square : std::min<std::size_t>(2, machines.size());

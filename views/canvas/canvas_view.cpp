@@ -330,7 +330,7 @@ bool CanvasView::focusNextPrevChild(bool next) {
 
 void CanvasView::beginCut(const QStringList& oneSide) {
     if (scene_->empty()) return;
-    cuts_->begin(scene_->layout().highway.centre().x, oneSide);
+    cuts_->begin(scene_->layout().network.centre().x, oneSide);
     // A menu that asked for it gives the focus back to somebody else first.
     QTimer::singleShot(0, this, [this] { setFocus(); });
 }

@@ -118,7 +118,7 @@ public:
     void setVictims(const QVector<Part>& pods);
     // What the action of an open question would change. The pods among them would stop.
     void setAffected(const QVector<Part>& parts);
-    // Draws the line of a cut, between ramps, to be moved, turned and applied or left.
+    // Draws the line of a cut, between cables, to be moved, turned and applied or left.
     void beginCut(const QStringList& oneSide = {});
     bool cutting() const { return cuts_->active(); }
     // Of the selected machines, two at least.

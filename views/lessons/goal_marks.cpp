@@ -102,7 +102,7 @@ QRectF GoalMarks::placeOfRow(const QRectF& card, QSizeF size) const {
     // A mark above or below a snapshot would seem to point at it.
     Placer placer = scene().placer();
     if (const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>())
-        placer.take(toQt(plane->photo).adjusted(0, -radius, 0, radius));
+        placer.take(toQt(plane->snapshotCard).adjusted(0, -radius, 0, radius));
     placer.take(toScene.mapRect(QRectF(QPointF(0, viewport.height()), viewport)));
     return toView.mapRect(placer.bestOf(places)) - clearance;
 }

@@ -14,8 +14,8 @@ lessons::Language lessonLanguage();
 // Returns the teacher's words for a goal or a rule, or else the sentence of its expectation.
 QString goalText(const lessons::Goal& goal);
 
-// "machine worker-4", "process control-plane-1 etcd", "pod default/web-1", "rail" (every etcd
-// member), "tray", "network", "shelf", "object Service default/web", "object Namespace shop",
+// "machine worker-4", "process control-plane-1 etcd", "pod default/web-1", "rail" (every
+// etcd member), "tray", "network", "shelf", "object Service default/web", "object Namespace shop",
 // "visitors NAME". None when the text names nothing.
 Part partNamed(const std::string& text);
 // The parts of a question's answers. It has none where marking them would mark only one answer.

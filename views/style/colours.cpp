@@ -29,7 +29,7 @@ constexpr std::array<Row, toneCount> table{{
     {0xF1F4F7, 0x222A34}, // Hover
     {0xE8EEF5, 0x1D2631}, // Road
     {0x7F8FA3, 0x5F7085}, // RoadLine
-    {0x8592A1, 0x5D6C7E}, // Ramp
+    {0x8592A1, 0x5D6C7E}, // Cable
     {0x4C9B90, 0x1FA99B}, // Bar
     {0xE9ECEF, 0x20252C}, // DarkMachine
     {0xF7F0E1, 0x2A2519}, // Record

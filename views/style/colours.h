@@ -26,9 +26,9 @@ enum class Tone : quint8 {
     NotReady,
     Partitioned,
     Hover,
-    Road, // the highway's ground
+    Road, // the network's ground
     RoadLine,
-    Ramp,
+    Cable,
     Bar,
     DarkMachine,
     Record, // the ground of etcd and its records

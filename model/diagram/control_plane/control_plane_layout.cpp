@@ -25,7 +25,7 @@ constexpr double storeHeight = 46;
 constexpr double storeNameShare = 0.4; // The name takes this part of such a card's width.
 constexpr double badgeGap = 48;        // between rows: for waits below a card and faults above one
 constexpr double besideGap = 26;       // from the middle of a cut to what stands on the network
-// The rail grows by this much for each member beyond three.
+// The state of etcd grows by this much for each member beyond three.
 constexpr double lampRoom = 18;
 constexpr double usualRecordCards = 6; // The band is made for so many, if the room allows.
 
@@ -152,18 +152,18 @@ private:
         return {all.x, plane.bottom(), all.w - innerRoadRoom, all.h - plane.h};
     }
 
-    double railWidth() const {
+    double etcdStateWidth() const {
         return 17.5 * frame_.words +
                lampRoom * static_cast<double>(std::clamp<std::size_t>(members_, 3, 7) - 3);
     }
 
-    // The tray and the rail stand at the right, whatever the workloads are. Returns the
+    // The tray and the state of etcd stand at the right, whatever the workloads are. Returns the
     // y at which the machines begin.
     double records() {
         const double words = frame_.words;
         const double forRecords = 9.3 * words * usualRecordCards;
         const double right =
-            std::clamp(width() - forRecords, railWidth() - 4.5 * words, railWidth());
+            std::clamp(width() - forRecords, etcdStateWidth() - 4.5 * words, etcdStateWidth());
         const double head = std::max(30.0, 1.2 * words + 12), inset = folded() ? 3 : 4;
         RecordBand& band = out_.records;
         band.box = {FrameBuilder::left, topRow + head + 2, frame_.width(),
@@ -189,8 +189,8 @@ private:
         if (frame_.options.told.reports)
             openReportedState(right + std::min(more, right), taken, waiting.all > 0);
         out_.tray.held = frame_.options.told.heldPod;
-        const double moreForRail = std::min(more, railWidth() - right);
-        out_.rail = {row.right() - moreForRail, topRow, right + moreForRail, head};
+        const double moreForState = std::min(more, etcdStateWidth() - right);
+        out_.etcdState = {row.right() - moreForState, topRow, right + moreForState, head};
         if (frame_.options.onPaper && !folded()) addUpperRecords(cards, row, head);
 
         const double gap = 1.3 * words + (folded() ? 16 : 24);
@@ -241,19 +241,21 @@ private:
         const auto& all = frame_.picture.snapshots;
         const double words = frame_.words, wide = side_ - cardGap, line = 1.2 * words + 10;
         out_.shelf =
-            out_.camera = {FrameBuilder::left, topRow, wide + cardGap / 2, out_.rail.h - 2};
-        out_.photoPlace = {FrameBuilder::left, top, wide,
-                           std::clamp(bottom - top, 3 * line, 8 * line)};
+            out_.camera = {FrameBuilder::left, topRow, wide + cardGap / 2, out_.etcdState.h - 2};
+        out_.snapshotPlace = {FrameBuilder::left, top, wide,
+                              std::clamp(bottom - top, 3 * line, 8 * line)};
         if (all.empty()) return;
 
         const auto told =
             std::ranges::find(all, frame_.options.told.snapshot, &cluster::SnapshotPicture::number);
         out_.snapshot =
             told == all.end() ? all.size() - 1 : static_cast<std::size_t>(told - all.begin());
-        out_.photo = out_.photoPlace;
+        out_.snapshotCard = out_.snapshotPlace;
         if (frame_.options.room.buttons)
-            out_.restore = {out_.photo.x + 5, out_.photo.bottom() - line - 1, wide - 10, line - 3};
-        if (all.size() > 1) out_.shelf = {out_.photo.x, out_.photo.bottom(), wide, line - 4};
+            out_.restore = {out_.snapshotCard.x + 5, out_.snapshotCard.bottom() - line - 1,
+                            wide - 10, line - 3};
+        if (all.size() > 1)
+            out_.shelf = {out_.snapshotCard.x, out_.snapshotCard.bottom(), wide, line - 4};
     }
 
     // A card that was put on the records, when those had no place, stands below them.
@@ -361,19 +363,19 @@ private:
         const double words = frame_.words, high = 1.2 * words + (folded() ? 14 : 24);
         const double y = bottom + words + 9;
         const Box road = frame_.across(y, high);
-        frame_.placeHighway(road);
+        frame_.placeNetwork(road);
         const double balancer = 10.5 * words;
         out_.loadBalancer = {road.centre().x - balancer / 2, y + 3, balancer, high - 6};
         out_.client = {road.x + 3, y + 3, 9.5 * words, high - 6};
     }
 
     void roads() {
-        const Box& highway = frame_.layout.highway;
+        const Box& network = frame_.layout.network;
         for (ControlPlaneCard& card : out_.cards) {
             const Point top{card.innerRoad, card.box.y}, bottom{card.innerRoad, card.box.bottom()};
-            const bool below = card.box.y >= highway.bottom();
-            card.ramp = frame_.vertical(below ? top : bottom, below ? highway.bottom() : highway.y,
-                                        card.box);
+            const bool below = card.box.y >= network.bottom();
+            card.cable = frame_.vertical(below ? top : bottom, below ? network.bottom() : network.y,
+                                         card.box);
             if (!card.chip(Chip::Etcd).empty())
                 card.riser = frame_.vertical(top, out_.records.box.bottom(), card.box);
         }

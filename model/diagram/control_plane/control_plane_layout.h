@@ -35,7 +35,7 @@ struct ControlPlaneCard {
     Box power;                        // the switch and its power light
     std::vector<FactLine> lines;      // For placeFacts().
     double innerRoad = 0; // The x of the line from etcd through the API server to the network.
-    Road ramp;            // From the inner road's lower end to the network.
+    Road cable;           // From the inner road's lower end to the network.
     Road riser;           // From the inner road's upper end to the records. Empty without etcd.
 
     const Box& chip(Chip which) const { return chips.at(static_cast<std::size_t>(which)); }
@@ -47,14 +47,15 @@ struct ControlPlaneLayout {
     std::int32_t clientMachine = -1;
     Box loadBalancer;
     std::int32_t loadBalancerMachine = -1;
-    Box shelf;  // The count of further snapshots, below `photo`. Equals `camera` if there are none.
+    Box shelf;  // The count of further snapshots, below `snapshot's card`. Equals `camera` if there
+                // are none.
     Box camera; // The button that takes a snapshot.
-    Box photo;  // The story's snapshot, or else the newest. Empty if none is shown.
-    Box photoPlace;           // Where `photo` is, or where the first one will be.
-    Box restore;              // The button on `photo`.
-    std::size_t snapshot = 0; // The snapshot in `photo`; index into Picture::snapshots.
+    Box snapshotCard;         // The story's snapshot, or else the newest. Empty if none is shown.
+    Box snapshotPlace;        // Where `snapshot's card` is, or where the first one will be.
+    Box restore;              // The button on `snapshot's card`.
+    std::size_t snapshot = 0; // The snapshot in `snapshot's card`; index into Picture::snapshots.
     std::vector<ControlPlaneCard> cards;
-    Box rail;
+    Box etcdState;
     Tray tray;
 };
 

@@ -58,7 +58,7 @@ private:
             network_ = add({.id = "network",
                             .kind = ShapeKind::Network,
                             .name = say({MAQUETA_TEXT("Outline", "Virtual network")}),
-                            .box = layout_.highway});
+                            .box = layout_.network});
         }
         std::visit([this](const auto& subject) { outline(subject); }, layout_.subject);
         if (only_.empty()) outlineTraffic(draft_, picture_, layout_, options_);
@@ -86,11 +86,11 @@ private:
             draft_.add(Line{
                 .id = std::string(id), .from = *from, .to = *to, .road = road, .broken = broken});
     }
-    // Nothing gets to it: its cable is out, or a cut of the network runs through its ramp.
+    // Nothing gets to it: its cable is out, or a cut of the network runs through it.
     bool cutOff(std::uint32_t index) const {
         if (!machineAt(index).plugged) return true;
         return std::any_of(layout_.gaps.begin(), layout_.gaps.end(),
-                           [&](const Gap& cut) { return base::isAmong(index, cut.ramps); });
+                           [&](const Gap& cut) { return base::isAmong(index, cut.cables); });
     }
 
     void zones() {
@@ -158,7 +158,7 @@ private:
         const Point edge{plane.loadBalancer.x, balancerAt_.y};
         line("road/client", client, balancer_, {{{plane.client.right(), edge.y}, edge}});
         line("road/bypass", balancer_, network_,
-             {{balancerAt_, {balancerAt_.x, layout_.highway.bottom()}}});
+             {{balancerAt_, {balancerAt_.x, layout_.network.bottom()}}});
     }
     // Its records are among the layout's shapes.
     void outline(const WorkloadsLayout& grid) {
@@ -243,10 +243,10 @@ private:
             if (!card.chips[i].empty())
                 process(at, card.machine, processOfChip[i], names[i], card.chips[i]);
         const bool broken = cutOff(card.machine);
-        line("ramp/" + name, at, network_, card.ramp, broken);
+        line("ramp/" + name, at, network_, card.cable, broken);
         if (card.store) return;
-        Road feeder{{balancerAt_, {card.ramp.points.back().x, balancerAt_.y}}};
-        feeder.to(card.ramp.reversed());
+        Road feeder{{balancerAt_, {card.cable.points.back().x, balancerAt_.y}}};
+        feeder.to(card.cable.reversed());
         line("feeder/" + name, balancer_, at, feeder, !machineAt(card.machine).plugged);
     }
 
@@ -326,7 +326,7 @@ private:
             counted(card, *at);
         }
         if (at && m.exists && !card.isInside)
-            line("ramp/" + m.spec.name + second, network_, at, card.ramp, cutOff(card.machine));
+            line("ramp/" + m.spec.name + second, network_, at, card.cable, cutOff(card.machine));
     }
     // Of many workers: how many pods of which workload, as one note.
     void counted(const WorkerCard& card, std::size_t at) {

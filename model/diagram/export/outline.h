@@ -88,7 +88,7 @@ struct Shape {
 };
 
 struct Line {
-    std::string id = {};  // unique, too: "ramp/worker-1"
+    std::string id = {};  // unique, too: "cable/worker-1"
     std::size_t from = 0; // indices of shapes
     std::size_t to = 0;
     Road road = {};      // From edge to edge, where the diagram draws a line.

@@ -106,7 +106,7 @@ void outlineTrafficWords(OutlineDraft& draft, const Layout& layout) {
     for (const DrawnShape& drawn : layout.shapes.shapes) {
         const bool isThereAlready =
             !drawn.spoken.empty() || (!drawn.object.empty() && !layout.grid()) ||
-            drawn.form == Form::Band || layout.highway.contains(drawn.box.centre());
+            drawn.form == Form::Band || layout.network.contains(drawn.box.centre());
         if (isThereAlready || drawn.texts.empty()) continue;
 
         draft.add(

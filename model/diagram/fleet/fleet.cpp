@@ -279,7 +279,7 @@ Fleet placeFleet(const FleetGroups& groups, const Band& band, bool legend) {
 }
 
 std::vector<WorkerCard> tilesOf(const cluster::Picture& picture, const FleetGroups& groups,
-                                const Fleet& fleet, double highway) {
+                                const Fleet& fleet, double network) {
     std::vector<WorkerCard> tiles(groups.workers.size());
     std::vector<std::size_t> taken(fleet.zones.size() * fleet.pools.size());
     for (std::size_t i = 0; i < tiles.size(); ++i) {
@@ -296,7 +296,7 @@ std::vector<WorkerCard> tilesOf(const cluster::Picture& picture, const FleetGrou
                     pool.tileH};
         tile.entry = {body.centre().x, fleet.box.y};
         if (picture.machines[tile.machine].exists)
-            tile.ramp.points = {tile.entry, {tile.entry.x, highway}};
+            tile.cable.points = {tile.entry, {tile.entry.x, network}};
     }
     return tiles;
 }

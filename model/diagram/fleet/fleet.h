@@ -66,9 +66,9 @@ struct Fleet {
 
 // Lays out the zones and pools within the band.
 Fleet placeFleet(const FleetGroups& groups, const Band& band, bool legend = true);
-// A tile's link runs from the upper edge of its zone to the y `highway`, so that nothing travels
+// A tile's link runs from the upper edge of its zone to the y `network`, so that nothing travels
 // over tiles or text.
 std::vector<WorkerCard> tilesOf(const cluster::Picture& picture, const FleetGroups& groups,
-                                const Fleet& fleet, double highway);
+                                const Fleet& fleet, double network);
 
 } // namespace maqueta::diagram

@@ -55,7 +55,7 @@ std::vector<ZoneArea> areasBy(const std::string& label, const Picture& picture,
         areas.push_back(std::move(area));
     }
     const auto apart = [&](const ZoneArea& area) {
-        return !area.box.intersects(layout.highway) &&
+        return !area.box.intersects(layout.network) &&
                std::all_of(areas.begin(), areas.end(), [&](const ZoneArea& other) {
                    return &other == &area || !other.box.intersects(area.box);
                });

@@ -13,7 +13,7 @@ std::vector<std::string> labelsThatTellApart(const cluster::Picture& picture);
 std::string groupOf(const cluster::MachinePicture& machine, std::string_view label);
 
 // Of the workers as the layout has placed them; none when they do not all stand apart from one
-// another and from the highway.
+// another and from the network.
 std::vector<ZoneArea> areasOf(const cluster::Picture& picture, const Layout& layout);
 
 } // namespace maqueta::diagram

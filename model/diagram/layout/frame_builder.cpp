@@ -21,7 +21,7 @@ namespace {
 constexpr double baseWidth = 1088;
 constexpr double leastWidth = 400;
 constexpr double frameTop = 8;
-constexpr double rampHeight = 24;
+constexpr double cableHeight = 24;
 constexpr double frameMargin = 12;
 constexpr double belowLegend = 3;
 constexpr std::size_t alwaysCards = 6;  // So many workers never become tiles.
@@ -33,13 +33,13 @@ void addGutters(const Box& box, std::vector<double>& out) {
     out.push_back(box.right() + cardGap / 2);
 }
 
-// A card that a person has put beside the highway is reached around its upper corner.
-Road rampFromBeside(const WorkerCard& card, const Box& highway) {
+// A card that a person has put beside the network is reached around its upper corner.
+Road cableFromBeside(const WorkerCard& card, const Box& network) {
     const double y = card.box.y - cardGap / 2;
-    const double x = card.box.centre().x < highway.centre().x
-                         ? std::max(card.box.right() + cardGap / 2, highway.x + cardGap / 2)
-                         : std::min(card.box.x - cardGap / 2, highway.right() - cardGap / 2);
-    return {{card.entry, {card.entry.x, y}, {x, y}, {x, highway.centre().y}}};
+    const double x = card.box.centre().x < network.centre().x
+                         ? std::max(card.box.right() + cardGap / 2, network.x + cardGap / 2)
+                         : std::min(card.box.x - cardGap / 2, network.right() - cardGap / 2);
+    return {{card.entry, {card.entry.x, y}, {x, y}, {x, network.centre().y}}};
 }
 
 bool hasSpareCell(const CardGrid& grid, std::size_t cards, double width) {
@@ -60,7 +60,7 @@ double addButtonColumn(std::size_t cards, const Band& band) {
     return (narrows ? bare : withWords) * band.words + cardGap;
 }
 
-// A Node object without a machine gets a card, too. That card has no switch and no ramp.
+// A Node object without a machine gets a card, too. That card has no switch and no cable.
 bool hasWorkerCard(const cluster::Picture& picture, std::uint32_t machine, WorkerRows rows) {
     const cluster::MachinePicture& node = picture.machines[machine];
     if (!node.exists || node.spec.role == cluster::Role::Worker || hasUsersPod(picture, machine))
@@ -97,7 +97,7 @@ FrameBuilder::FrameBuilder(const cluster::Picture& of, const LayoutOptions& with
     layout.namePrefix = counted.once<NamePrefix>([&] { return NamePrefix{namePrefixOf(of)}; }).text;
     if (!with.room.empty())
         width_ = std::max(leastWidth,
-                          std::floor(with.room.w / fit.scale) - 2 * (frameMargin + highwayEnd));
+                          std::floor(with.room.w / fit.scale) - 2 * (frameMargin + networkEnd));
 }
 
 void FrameBuilder::widenTo(double least) {
@@ -186,8 +186,8 @@ void FrameBuilder::addCardInside(std::uint32_t machine, const Box& box) {
     card.isInside = true;
 }
 
-void FrameBuilder::placeHighway(const Box& box) {
-    layout.highway = box;
+void FrameBuilder::placeNetwork(const Box& box) {
+    layout.network = box;
 }
 
 std::vector<Box> FrameBuilder::block(const CardGrid& grid, std::size_t n, double y) const {
@@ -264,21 +264,21 @@ double FrameBuilder::placeCards(const Band& band) {
         const Box box = layout.controlPlane(workers_[i]) ? boxes[i] : placed(boxes[i], workers_[i]);
         layout.workers.push_back(workerCardAt(workers_[i], box, rows_));
     }
-    placeRamps();
+    placeCables();
     return bottom;
 }
 
-void FrameBuilder::placeRamps() {
+void FrameBuilder::placeCables() {
     for (WorkerCard& card : layout.workers) {
         if (!picture.machines[card.machine].exists) continue;
-        const bool above = card.box.bottom() <= layout.highway.y;
+        const bool above = card.box.bottom() <= layout.network.y;
         if (above) card.entry.y = card.box.bottom();
-        if (!above && card.box.y < layout.highway.bottom()) {
-            card.ramp = rampFromBeside(card, layout.highway);
+        if (!above && card.box.y < layout.network.bottom()) {
+            card.cable = cableFromBeside(card, layout.network);
             continue;
         }
-        card.ramp =
-            vertical(card.entry, above ? layout.highway.y : layout.highway.bottom(), card.box);
+        card.cable =
+            vertical(card.entry, above ? layout.network.y : layout.network.bottom(), card.box);
     }
 }
 
@@ -293,7 +293,7 @@ TrafficRecords FrameBuilder::recordsBelow() const {
 }
 
 double FrameBuilder::placeRecordsBelow(double y) {
-    const Box box{left, y + rampHeight, width_, recordsHeight_ - rampHeight};
+    const Box box{left, y + cableHeight, width_, recordsHeight_ - cableHeight};
     const TrafficRecords records = recordsBelow();
     const ServiceBand band{picture, records, &records.front()};
     ShapeSketch sketch(layout.shapes, words, options.local);
@@ -302,10 +302,10 @@ double FrameBuilder::placeRecordsBelow(double y) {
 }
 
 void FrameBuilder::placeWorkers() {
-    if (!recordsBelow().empty()) recordsHeight_ = rampHeight + 3.6 * words;
-    const double y = layout.highway.bottom() + (roadless()  ? 0
-                                                : asTiles() ? rampHeight / 2
-                                                            : rampHeight);
+    if (!recordsBelow().empty()) recordsHeight_ = cableHeight + 3.6 * words;
+    const double y = layout.network.bottom() + (roadless()  ? 0
+                                                : asTiles() ? cableHeight / 2
+                                                            : cableHeight);
     const double free = options.room.empty() ? 0 : std::max(1.0, lowest() - y);
     const Band band{left, y, width_, words, layout.fit.workers, free};
     measured = {width_, y};
@@ -317,7 +317,7 @@ void FrameBuilder::placeWorkers() {
         layout.fleet = placeFleet(groups, band, options.legend);
         if (options.room.buttons) layout.fleet->legend.w -= buttonWords * words;
         if (!measuring)
-            layout.workers = tilesOf(picture, groups, *layout.fleet, layout.highway.bottom());
+            layout.workers = tilesOf(picture, groups, *layout.fleet, layout.network.bottom());
     }
     bottom_ = layout.fleet ? layout.fleet->box.bottom() : placeCards(band);
     if (const double height = legendHeight(); height > 0)
@@ -342,7 +342,7 @@ Road FrameBuilder::vertical(Point from, double toY, const Box& own) const {
     }
     const double step = (toY > from.y ? 1 : -1) * cardGap / 2;
     std::vector<double> gutters{own.x - cardGap / 2, own.right() + cardGap / 2};
-    const auto isFree = [&](double x) { return x > layout.highway.x && free(x, from.y, toY, own); };
+    const auto isFree = [&](double x) { return x > layout.network.x && free(x, from.y, toY, own); };
     if (std::none_of(gutters.begin(), gutters.end(), isFree)) {
         for (const auto& card : layout.controlPlanes()) addGutters(card.box, gutters);
         for (const auto& card : layout.workers) addGutters(card.box, gutters);
@@ -365,7 +365,7 @@ void FrameBuilder::finish() {
     if (!layout.fleetAlone()) layout.gaps = gapsOf(picture, layout);
     placeCardsFor(picture, words, layout, options.order);
     if (!workers_.empty() && !layout.fleet) layout.zones = areasOf(picture, layout);
-    Box all = united(layout.highway, {left, frameTop, width_, 40});
+    Box all = united(layout.network, {left, frameTop, width_, 40});
     if (layout.fleet) all = united(all, layout.fleet->box);
     const auto include = [&](const Box& box) {
         all = united(all, box);

@@ -31,7 +31,7 @@ private:
 class FrameBuilder {
 public:
     static constexpr double left = 16;
-    static constexpr double highwayEnd = 20;
+    static constexpr double networkEnd = 20;
 
     FrameBuilder(const cluster::Picture& of, const LayoutOptions& with, const Fit& fit,
                  Counted& kept);
@@ -46,7 +46,7 @@ public:
     // Does nothing if a Room fixes the width.
     void widenTo(double least);
     // Places the network. Its two lanes run through the middle of the box.
-    void placeHighway(const Box& box);
+    void placeNetwork(const Box& box);
     // Places the cards, their links to the network, and the legend. Links avoid existing cards.
     void placeWorkers();
     // Adds gaps, pods, zones and the Services below the workers, and measures the bounds.
@@ -63,7 +63,7 @@ public:
     double lowest() const; // The y above which the workers must end; 0 without a room.
     // Returns the box of a network that reaches beyond the cards at both ends.
     Box across(double y, double height) const {
-        return {left - highwayEnd, y, width_ + 2 * highwayEnd, height};
+        return {left - networkEnd, y, width_ + 2 * networkEnd, height};
     }
     // Returns the boxes of n cells, with each row centred.
     std::vector<Box> block(const CardGrid& grid, std::size_t n, double y) const;
@@ -78,7 +78,7 @@ public:
     const double words;                        // Largest size of small text.
     const application::Graph* graph = nullptr; // The source of policies and problems.
     Counted& counted;
-    bool measuring = false; // Only the bounds will be read, so pods and ramps get no places.
+    bool measuring = false; // Only the bounds will be read, so pods and cables get no places.
     Stretch::Rows measured; // Filled by placeWorkers().
     Layout layout;
 
@@ -86,7 +86,7 @@ private:
     // Space for a labelled countdown, and for the buttons in the corner.
     double belowCards() const { return roadless() ? 4 : words + 8; }
     // The network has a position but no height.
-    bool roadless() const { return layout.highway.w > 0 && layout.highway.empty(); }
+    bool roadless() const { return layout.network.w > 0 && layout.network.empty(); }
     bool asTiles() const;
     TrafficRecords recordsBelow() const;
     double placeRecordsBelow(double y); // Returns the y below them.
@@ -95,7 +95,7 @@ private:
     CardGrid gridIn(const Band& band) const;
     CardGrid gridBeside(double button, const Band& band) const;
     double placeCards(const Band& band);
-    void placeRamps();
+    void placeCables();
     bool free(double x, double y0, double y1, const Box& own) const;
 
     std::vector<std::uint32_t> workers_;

@@ -6,7 +6,7 @@
 namespace maqueta::diagram {
 namespace {
 
-// The machines of a side that have a ramp, and how far those spread.
+// The machines of a side that have a cable, and how far those spread.
 struct Reach {
     double low = 1e9;
     double high = -1e9;
@@ -16,9 +16,9 @@ struct Reach {
 Reach reachOf(const Layout& layout, const std::vector<std::uint32_t>& side) {
     Reach out;
     for (const std::uint32_t m : side)
-        if (const Road ramp = layout.rampOf(m); !ramp.points.empty()) {
-            out.low = std::min(out.low, ramp.points.back().x);
-            out.high = std::max(out.high, ramp.points.back().x);
+        if (const Road cable = layout.cableOf(m); !cable.points.empty()) {
+            out.low = std::min(out.low, cable.points.back().x);
+            out.high = std::max(out.high, cable.points.back().x);
             out.machines.push_back(m);
         }
     return out;
@@ -33,11 +33,11 @@ std::vector<Gap> gapsOf(const cluster::Picture& picture, const Layout& layout) {
         if (!fault.isCut()) continue;
         const Reach a = reachOf(layout, fault.machines);
         const Reach b = reachOf(layout, fault.others);
-        Gap found{.fault = i, .x = {}, .leftIsA = a.high < b.low, .ramps = {}};
+        Gap found{.fault = i, .x = {}, .leftIsA = a.high < b.low, .cables = {}};
         if (!a.machines.empty() && !b.machines.empty() && (found.leftIsA || b.high < a.low))
             found.x = ((found.leftIsA ? a.high : b.high) + (found.leftIsA ? b.low : a.low)) / 2;
         else
-            found.ramps = a.machines.size() <= b.machines.size() ? a.machines : b.machines;
+            found.cables = a.machines.size() <= b.machines.size() ? a.machines : b.machines;
         out.push_back(std::move(found));
     }
     return out;

@@ -110,9 +110,9 @@ const WorkerCard* Layout::worker(std::uint32_t machine) const {
     return at == workers.end() || at->machine != machine ? nullptr : &*at;
 }
 
-Road Layout::rampOf(std::uint32_t machine) const {
-    if (const ControlPlaneCard* card = controlPlane(machine)) return card->ramp;
-    if (const WorkerCard* card = worker(machine)) return card->ramp;
+Road Layout::cableOf(std::uint32_t machine) const {
+    if (const ControlPlaneCard* card = controlPlane(machine)) return card->cable;
+    if (const WorkerCard* card = worker(machine)) return card->cable;
     return {};
 }
 

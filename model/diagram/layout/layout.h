@@ -2,7 +2,7 @@
 // plain numbers.
 //
 // It has a frame, which the views with a road share, and the struct of its one view (subjects/).
-// The frame is the network (`highway`) across the middle and the workers below it. A layout is made
+// The frame is the network across the middle and the workers below it. A layout is made
 // for a room (room.h). Positions that the user gave win.
 #pragma once
 
@@ -108,13 +108,13 @@ struct ViewState {
 struct LayoutOptions : LayoutChoices, PageOptions, ViewState {};
 
 // Where a cut of the network is seen: a gap in the network between the two sides, or where they do
-// not lie apart, in the ramps of the smaller one.
+// not lie apart, in the cables of the smaller one.
 struct Gap {
     std::uint32_t fault = 0; // index into Picture::faults
     // Position of the gap in the network.
     std::optional<double> x;
-    bool leftIsA = true;              // which side lies left of it
-    std::vector<std::uint32_t> ramps; // machines whose ramp is broken
+    bool leftIsA = true;               // which side lies left of it
+    std::vector<std::uint32_t> cables; // machines whose cable is broken
 };
 
 // The workers of a zone, or those with the same value of a label, where they stand apart from all
@@ -138,7 +138,7 @@ struct Layout {
     // Tells a note which drawn thing is nearest to its object. It may be null.
     std::shared_ptr<const application::Graph> graph;
     Box boundsWithoutNotes; // Empty unless notes have widened them.
-    Box highway;
+    Box network;
     std::vector<Gap> gaps;
     std::vector<WorkerCard> workers;
     std::vector<PodSlot>
@@ -166,10 +166,10 @@ struct Layout {
     const WorkerCard* workerOrNone(std::int32_t machine) const {
         return worker(static_cast<std::uint32_t>(machine));
     }
-    // From a machine's edge to the highway; empty when it has none.
-    Road rampOf(std::uint32_t machine) const;
+    // From a machine's edge to the network; empty when it has none.
+    Road cableOf(std::uint32_t machine) const;
     // The zones and pools of a large cluster have the picture to themselves, without a network.
-    bool fleetAlone() const { return fleet && highway.empty(); }
+    bool fleetAlone() const { return fleet && network.empty(); }
     // The Workloads view, unless that is the fleet alone.
     const WorkloadsLayout* grid() const { return fleet ? nullptr : as<WorkloadsLayout>(); }
     // Returns the card, pill or tile of a machine, or an empty box when it has none.

@@ -95,7 +95,7 @@ Road Router::wayOut(const ProcessPicture& process) const {
     Road road;
     if (const ControlPlaneCard* plane = layout_.controlPlane(process.machine)) {
         road = door(*plane, process);
-        road.to(plane->ramp.points.front());
+        road.to(plane->cable.points.front());
     } else if (const WorkerCard* card = layout_.worker(process.machine)) {
         // A message begins just inside the edge, above all that is written there.
         const double inward = card->isTile()                ? 0
@@ -123,11 +123,11 @@ Route Router::route(network::ProcessId fromId, network::ProcessId toId) const {
         return out;
     }
     Road start = wayOut(*from);
-    start.to(layout_.rampOf(from->machine));
+    start.to(layout_.cableOf(from->machine));
     Road end = wayOut(*to);
-    end.to(layout_.rampOf(to->machine));
+    end.to(layout_.cableOf(to->machine));
     if (start.points.empty() || end.points.empty()) return out;
-    const double lane = layout_.highway.centre().y +
+    const double lane = layout_.network.centre().y +
                         (end.points.back().x >= start.points.back().x ? besideLane : -besideLane);
     out.road = start;
     out.road.to({start.points.back().x, lane});
@@ -164,8 +164,8 @@ double Router::reach(const Route& route, network::ProcessId from, network::Loss 
     const Point off = route.road.at(route.arrives / length);
     for (const Gap& gap : layout_.gaps)
         if (gap.x && (on.x < *gap.x) != (off.x < *gap.x) && route.arrives > route.leaves) {
-            // From the highway's edge to its lane, and along it up to the gap's jagged end.
-            const double along = std::abs(layout_.highway.centre().y - on.y) +
+            // From the network's edge to its lane, and along it up to the gap's jagged end.
+            const double along = std::abs(layout_.network.centre().y - on.y) +
                                  std::max(0.0, std::abs(*gap.x - on.x) - beforeGap);
             return std::clamp((route.leaves + along) / length, 0.05, 0.95);
         }

@@ -1,4 +1,4 @@
-// The real road of a message: out of its process, down the ramp, along the highway, up the ramp;
+// The real road of a message: out of its process, down the cable, along the network, up the cable;
 // a short inner road between two processes of
 // one machine. Nothing leaves the roads, because nothing teleports.
 #pragma once
@@ -10,8 +10,8 @@ namespace maqueta::diagram {
 
 struct Route {
     Road road;
-    double leaves = 0;  // the length at which it has left the sender's ramp
-    double arrives = 0; // the length at which it takes the receiver's ramp
+    double leaves = 0;  // the length at which it has left the sender's cable
+    double arrives = 0; // the length at which it takes the receiver's cable
 };
 
 class Router {
@@ -33,7 +33,7 @@ public:
 
 private:
     Road door(const ControlPlaneCard& card, const cluster::ProcessPicture& process) const;
-    // From the process to the edge of its machine, towards the highway.
+    // From the process to the edge of its machine, towards the network.
     Road wayOut(const cluster::ProcessPicture& process) const;
 
     const cluster::Picture& picture_;

@@ -24,7 +24,7 @@ struct WorkerCard {
     // It lies in the card of its control plane, which has the frame, name, switch and cable.
     bool isInside = false;
     Point entry; // Where the link from the network ends.
-    Road ramp;   // From `entry` to the network.
+    Road cable;  // From `entry` to the network.
 
     double words = smallWords;   // The small font size for which the parts below are placed.
     std::vector<FactLine> lines; // For placeFacts().

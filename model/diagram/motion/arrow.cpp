@@ -69,9 +69,10 @@ private:
             return road;
         }
         if (place.kind == DiagramPart::Kind::Snapshot)
-            return plane_.photo.empty() ? Road{}
-                                        : Road{{{plane_.photo.centre().x, plane_.photo.y},
-                                                {plane_.photo.centre().x, lane}}};
+            return plane_.snapshotCard.empty()
+                       ? Road{}
+                       : Road{{{plane_.snapshotCard.centre().x, plane_.snapshotCard.y},
+                               {plane_.snapshotCard.centre().x, lane}}};
         if (const Box& reported = plane_.records.reported; place.reported && !reported.empty()) {
             const double x = reported.x + 0.6 * reported.w;
             return {{{x, plane_.tray.box.bottom()}, {x, lane}}};
@@ -143,8 +144,8 @@ private:
         const std::vector<Point>& points = road.points;
         for (std::size_t i = 1; i < points.size(); ++i) {
             const Point a = points[i - 1], b = points[i];
-            if (toKubelet && a.y <= layout_.highway.bottom() && b.y > layout_.highway.bottom())
-                out_.labelFrom = out_.labelTo = {a.x, layout_.highway.bottom() + 6};
+            if (toKubelet && a.y <= layout_.network.bottom() && b.y > layout_.network.bottom())
+                out_.labelFrom = out_.labelTo = {a.x, layout_.network.bottom() + 6};
             else if (!toKubelet && b.y == plane_.records.lane)
                 out_.labelFrom = a.y == b.y ? a : b, out_.labelTo = b;
         }

@@ -132,8 +132,8 @@ void addCopies(double part, const story::Step& step, const cluster::Picture& pic
         if (!restores && !card.kind.empty()) copies.push_back(card.workload);
     copies.resize(std::min(copies.size(), mostCopies));
 
-    const Box& photo = plane.photoPlace;
-    if (!restores) out.comingSnapshot = photo;
+    const Box& snapshotCard = plane.snapshotPlace;
+    if (!restores) out.comingSnapshot = snapshotCard;
     for (std::size_t i = 0; i < copies.size(); ++i) {
         const double share = double(i) / double(std::max<std::size_t>(copies.size() - 1, 1));
         const double begins = captionFirst + (allLanded - flight - captionFirst) * share;
@@ -142,7 +142,8 @@ void addCopies(double part, const story::Step& step, const cluster::Picture& pic
         const RecordCard* card =
             base::findBy(plane.records.cards, &RecordCard::workload, copies[i]);
         const Point record = card ? card->box.centre() : placeOfRecord(i, plane.records);
-        const Point row{photo.centre().x, photo.y + photo.h * (0.25 + 0.55 * share)};
+        const Point row{snapshotCard.centre().x,
+                        snapshotCard.y + snapshotCard.h * (0.25 + 0.55 * share)};
         const double flown = inOutCubic(partBetween(part, begins, begins + flight)),
                      along = restores ? 1 - flown : flown;
 

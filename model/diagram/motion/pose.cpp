@@ -123,7 +123,7 @@ private:
     }
 
     Road wayOfHeartbeat(const WorkerCard& card) const {
-        Road road = card.ramp;
+        Road road = card.cable;
         const Point balancer = m_.layout.as<ControlPlaneLayout>()->loadBalancer.centre();
         if (!road.points.empty()) road.to({{{road.points.back().x, balancer.y}, balancer}});
         return road;
@@ -223,11 +223,11 @@ private:
             if (m_.layout.fleet && m_.layout.worker(p.machine)) continue; // Tiles share a road.
             const cluster::MachinePicture& machine = m_.picture.machines[p.machine];
             const std::int64_t count = (now - machine.lastRenewal).ns / renewalDue.ns;
-            const Road ramp = m_.layout.rampOf(p.machine);
-            if (count <= 0 || ramp.points.size() < 2) continue;
+            const Road cable = m_.layout.cableOf(p.machine);
+            if (count <= 0 || cable.points.size() < 2) continue;
             const double since = m_.movie - m_.film.movieAt(machine.lastRenewal + renewalDue);
             out_.missed.push_back({.machine = p.machine,
-                                   .at = ramp.at(0.5),
+                                   .at = cable.at(0.5),
                                    .count = static_cast<int>(count),
                                    .opacity = std::clamp(since / appearMs, 0.0, 1.0)});
         }

@@ -53,7 +53,7 @@ public:
             things_.room =
                 layout_.boundsWithoutNotes.empty() ? layout_.bounds : layout_.boundsWithoutNotes;
         machines();
-        add("Network", layout_.highway);
+        add("Network", layout_.network);
         if (const Tray* tray = layout_.tray()) {
             add("Tray", tray->box);
             pods(tray->waiting);
@@ -61,7 +61,7 @@ public:
         if (const auto* plane = layout_.as<ControlPlaneLayout>()) {
             add("Shelf", plane->shelf);
             things_.others.insert(things_.others.end(),
-                                  {plane->rail, plane->records.box, plane->photo});
+                                  {plane->etcdState, plane->records.box, plane->snapshotCard});
         }
         traffic();
         if (const WorkloadsLayout* shown = layout_.grid()) grid(*shown);

@@ -123,7 +123,7 @@ std::optional<Box> targetOf(const TrafficDraft& draft, const ToldRequest& told, 
     if (told.isOfRule() && card && told.from.machine == told.to.machine)
         return Box{card->entry.x, card->proxy.y, 0, 0};
 
-    const double lane = draft.layout.highway.centre().y;
+    const double lane = draft.layout.network.centre().y;
     for (std::size_t i = 1; i < road.points.size(); ++i)
         if (road.points[i - 1].y == lane && road.points[i].y == lane)
             return boxBetween(road.points[i - 1], road.points[i]);

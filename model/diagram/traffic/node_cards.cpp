@@ -87,7 +87,7 @@ std::vector<int> claimsToCards(const TrafficDraft& draft) {
 
 WorkerCard nodeCardAt(const TrafficDraft& draft, std::uint32_t machine, const Box& box) {
     const double words = draft.sketch.words();
-    const Box& network = draft.layout.highway;
+    const Box& network = draft.layout.network;
     const bool isAbove = box.y < network.y, exists = draft.picture.machines[machine].exists;
 
     WorkerCard card;
@@ -103,12 +103,12 @@ WorkerCard nodeCardAt(const TrafficDraft& draft, std::uint32_t machine, const Bo
     if (!exists) return card;
 
     // The cable of a lower row runs between the cards above it.
-    card.ramp = {{card.entry}};
+    card.cable = {{card.entry}};
     if (box.y > network.bottom() + box.h) {
         const Point corner{box.right() + nodeGap * words / 2, box.y - 0.5 * words};
-        card.ramp.to(Road{{{card.entry.x, corner.y}, corner}});
+        card.cable.to(Road{{{card.entry.x, corner.y}, corner}});
     }
-    card.ramp.to({card.ramp.points.back().x, isAbove ? network.y : network.bottom()});
+    card.cable.to({card.cable.points.back().x, isAbove ? network.y : network.bottom()});
     return card;
 }
 
@@ -250,7 +250,7 @@ std::size_t addWorkerRows(TrafficDraft& draft, std::vector<std::uint32_t> worker
 
 Road wayToNetwork(const WorkerCard& card, Point from, double y) {
     Road way{{from}};
-    if (const std::vector<Point>& cable = card.ramp.points; cable.size() > 2)
+    if (const std::vector<Point>& cable = card.cable.points; cable.size() > 2)
         way.to(Road{{{from.x, cable[1].y}, cable[2]}});
     way.to({way.points.back().x, y});
     return way;

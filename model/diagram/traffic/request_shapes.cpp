@@ -53,7 +53,7 @@ private:
     }
 
     Road toNetwork(const RequestPlace& place) const {
-        const Box& network = draft_.layout.highway;
+        const Box& network = draft_.layout.network;
         if (place.kind == PlaceKind::Outside) {
             const double x = outside_.right() - outside_.h / 2;
             return {{{x, outside_.bottom()}, {x, network.centre().y}}};
@@ -101,7 +101,7 @@ Box addOutsider(TrafficDraft& draft, const ToldRequest& told) {
     if (!first.fromNode.empty()) return {};
 
     const double words = draft.sketch.words(), height = draft.size(3.2, 3.8);
-    const Box box{std::max(draft.middle.x, draft.layout.highway.x + 3 * words),
+    const Box box{std::max(draft.middle.x, draft.layout.network.x + 3 * words),
                   draft.middle.bottom() - height, 10 * words, height};
     draft.middle.w = draft.middle.right() - box.right() - words;
     draft.middle.x = box.right() + words;
@@ -122,9 +122,9 @@ Box addOutsider(TrafficDraft& draft, const ToldRequest& told) {
 void endAtCut(const Layout& layout, Road& road) {
     std::vector<Point> gaps;
     for (const Gap& gap : layout.gaps) {
-        if (gap.x) gaps.push_back({*gap.x, layout.highway.centre().y});
-        for (const std::uint32_t machine : gap.ramps)
-            gaps.push_back(layout.rampOf(machine).at(0.5));
+        if (gap.x) gaps.push_back({*gap.x, layout.network.centre().y});
+        for (const std::uint32_t machine : gap.cables)
+            gaps.push_back(layout.cableOf(machine).at(0.5));
     }
 
     for (std::size_t i = 1; i < road.points.size(); ++i)

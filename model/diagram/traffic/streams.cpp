@@ -184,7 +184,7 @@ private:
                          : MAQUETA_TEXT("Traffic", "to any live node")},
                 {});
 
-        const double lane = draft_.layout.highway.y + 0.3 * draft_.layout.highway.h;
+        const double lane = draft_.layout.network.y + 0.3 * draft_.layout.network.h;
         const auto leadAlong = [&](const Road& back) {
             Road way{{{box.centre().x, box.bottom()}, {box.centre().x, lane}}};
             way.to(back.reversed());
@@ -241,7 +241,7 @@ private:
     void addLossAtMachine(const WorkerCard& lost, double perSecond) {
         if (!lostMachines_.insert(lost.machine).second) return;
 
-        const double lane = draft_.layout.highway.y + 0.72 * draft_.layout.highway.h;
+        const double lane = draft_.layout.network.y + 0.72 * draft_.layout.network.h;
         for (const WorkerCard& card : draft_.layout.workers) {
             if (!sends(card)) continue;
 

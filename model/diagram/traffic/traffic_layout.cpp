@@ -131,7 +131,7 @@ const TrafficRecord* takeFocus(TrafficDraft& draft, const TrafficRecords& record
 
 void addNetwork(TrafficDraft& draft, const Box& row) {
     const double words = draft.sketch.words();
-    draft.layout.highway = row;
+    draft.layout.network = row;
 
     const bool acts = draft.request && draft.request->isOfPacket() &&
                       draft.request->event != cluster::RequestEvent::StaysOnNode;

@@ -26,10 +26,10 @@ Point shoulderOf(Point at, double radius) {
     return at - Point{0.8, 0.8} * radius;
 }
 
-// Leads from the highway to the pod. Among tiles it ends at their zone.
-Road fromHighway(const PodPlace& place) {
+// Leads from the network to the pod. Among tiles it ends at their zone.
+Road fromNetwork(const PodPlace& place) {
     const WorkerCard& card = *place.card;
-    Road road = card.ramp.reversed();
+    Road road = card.cable.reversed();
     if (!place.slot || road.points.empty()) return road;
     const Road inside = roadToPod(card, *place.slot);
     road.to({road.points.back().x, inside.points.front().y});
@@ -50,11 +50,11 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
         to = placeOfPod(picture, layout, step.to);
         if (!to.card && step.end == FlowEnd::Served) return {};
     }
-    const Road last = to.card ? fromHighway(to) : Road(); // From the network to the destination.
+    const Road last = to.card ? fromNetwork(to) : Road(); // From the network to the destination.
 
     Road road;
     if (from.card) {
-        road = fromHighway(from).reversed();
+        road = fromNetwork(from).reversed();
         if (road.points.empty()) return road;
         if (from.card == to.card) { // The request stays on the node.
             if (!from.slot || !to.slot) return {};
@@ -63,15 +63,15 @@ Road wayOverRoad(const cluster::Picture& picture, const Layout& layout, const Vi
             return road;
         }
     }
-    if (road.points.empty()) road.to({layout.highway.x, layout.highway.centre().y});
+    if (road.points.empty()) road.to({layout.network.x, layout.network.centre().y});
     const double start = road.points.back().x;
     if (last.points.empty()) {
         // The caller's own node decides that nobody gets it.
-        if (!from.card) road.to({start + intoRoad, layout.highway.centre().y});
+        if (!from.card) road.to({start + intoRoad, layout.network.centre().y});
         return road;
     }
     const double end = last.points.front().x;
-    const double lane = layout.highway.centre().y + (!from.card    ? 0
+    const double lane = layout.network.centre().y + (!from.card    ? 0
                                                      : end < start ? -keepRight
                                                                    : keepRight);
     road.to({start, lane});

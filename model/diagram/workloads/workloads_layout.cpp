@@ -45,13 +45,13 @@ bool hasFaultOfNetwork(const cluster::Picture& picture) {
 void placeGridNetwork(GridDraft& draft) {
     Layout& layout = draft.layout;
     const bool isDrawn = draft.grid.showsNetwork;
-    layout.highway = {draft.band.x, draft.em(isDrawn ? 1 : 0.1),
+    layout.network = {draft.band.x, draft.em(isDrawn ? 1 : 0.1),
                       draft.columns.boxes.back().right() - draft.band.x,
                       draft.em(isDrawn ? 1.9 : 1.5)};
 
     for (WorkerCard& card : layout.workers)
         if (draft.picture.machines[card.machine].exists)
-            card.ramp = {{card.entry, {card.entry.x, layout.highway.bottom()}}};
+            card.cable = {{card.entry, {card.entry.x, layout.network.bottom()}}};
     layout.gaps = gapsOf(draft.picture, layout);
 }
 
@@ -128,7 +128,7 @@ bool showsFleetAlone(const cluster::Picture& picture, const LayoutOptions& optio
 void layOutFleetAlone(FrameBuilder& frame) {
     frame.sizeWorkers({.tiles = true});
     frame.layout.subject.emplace<WorkloadsLayout>();
-    frame.placeHighway(frame.across(6, 0));
+    frame.placeNetwork(frame.across(6, 0));
     frame.placeWorkers();
     frame.finish();
 }

@@ -105,7 +105,7 @@ class DrawnRequestsTest : public QObject {
             if (!shape.object.empty()) {
                 QCOMPARE(drawn.first(), truth.service);
                 for (const QString& each : drawn.mid(1)) QVERIFY(truth.endpoints.contains(each));
-            } else if (shape.box.y > scene.layout().highway.y) {
+            } else if (shape.box.y > scene.layout().network.y) {
                 QVERIFY2(belongsToCard(scene, shape.box, drawn.first()), qPrintable(drawn.first()));
             } else if (shape.form == Form::Box) {
                 QCOMPARE(drawn, closeUpFor(event, truth).mid(0, drawn.size()));
@@ -146,7 +146,7 @@ class DrawnRequestsTest : public QObject {
         QCOMPARE(QStringList({placeAt(scene, way.front()), placeAt(scene, way.back())}), ends);
 
         const bool crosses =
-            std::ranges::count(way, scene.layout().highway.centre().y, &diagram::Point::y) > 0;
+            std::ranges::count(way, scene.layout().network.centre().y, &diagram::Point::y) > 0;
         if (event == Event::Crosses || event == Event::StaysOnNode)
             QCOMPARE(crosses, truth.senderNode != truth.receiverNode);
         QCOMPARE(shapes.back().form == Form::Cross || shapes.back().form == Form::NoEntry,

@@ -67,7 +67,7 @@ private:
     DrawnObject& addMachine(std::uint32_t index, const diagram::Box& box) {
         const cluster::MachinePicture& machine = picture_.machines[index];
         DrawnObject& drawn = add("machine", machine.spec.name, box);
-        if (!layout_.highway.empty()) widen(drawn, layout_.grid() ? 0 : 3.5, 1.5);
+        if (!layout_.network.empty()) widen(drawn, layout_.grid() ? 0 : 3.5, 1.5);
         // The store's row of a member is about etcd, and not about the Node.
         if (layout_.as<diagram::StoreLayout>() && machine.spec.hostsMember(picture_.etcdRole))
             return drawn;

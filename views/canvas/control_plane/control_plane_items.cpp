@@ -29,7 +29,7 @@ std::size_t votingMembersUp(const cluster::Picture& picture) {
     }));
 }
 
-bool isRailInFocus(const Item& item) {
+bool isEtcdStateInFocus(const Item& item) {
     const QVector<Part>& focus = item.frame().focus;
     return focus.isEmpty() || std::ranges::any_of(focus, [](const Part& part) {
                return part.kind == Part::Kind::Process &&
@@ -112,7 +112,7 @@ QStringList stateOfEtcd(const cluster::Picture& picture) {
     return ways;
 }
 
-void drawRail(Drawing& d, const Item& item) {
+void drawEtcdState(Drawing& d, const Item& item) {
     const Look& look = d.look();
     const cluster::Picture& picture = item.picture();
     const QRectF b = item.box;
@@ -379,10 +379,10 @@ void addOnNetwork(SceneItems& items, std::int32_t machine, const diagram::Box& b
 void addView(SceneItems& items, const diagram::ControlPlaneLayout& plane) {
     addNetwork(items);
     items.add({.key = "rail",
-               .box = toQt(plane.rail),
+               .box = toQt(plane.etcdState),
                .level = level::bridge,
-               .draw = drawRail,
-               .inFocus = isRailInFocus});
+               .draw = drawEtcdState,
+               .inFocus = isEtcdStateInFocus});
     addSnapshots(items, plane);
     addOnNetwork(items, plane.clientMachine, plane.client);
     addOnNetwork(items, plane.loadBalancerMachine, plane.loadBalancer);

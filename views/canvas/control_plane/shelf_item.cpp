@@ -179,14 +179,14 @@ void addSnapshots(SceneItems& items, const diagram::ControlPlaneLayout& plane) {
 
     // Before the first snapshot, the item only keeps its place.
     const Part part =
-        plane.photo.empty()
+        plane.snapshotCard.empty()
             ? Part()
             : Part{.kind = Part::Kind::Snapshot,
                    .snapshot = items.scene.picture().snapshots[plane.snapshot].number};
     items.add(
         {.key = "snapshot",
          .part = part,
-         .box = toQt(plane.photoPlace),
+         .box = toQt(plane.snapshotPlace),
          .level = level::chip,
          .draw = drawSnapshot,
          .spoken = spokenSnapshot,

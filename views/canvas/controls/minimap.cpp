@@ -88,7 +88,7 @@ void Minimap::paintEvent(QPaintEvent*) {
     if (const diagram::Board* board = scene_.board())
         for (const diagram::Unit& unit : board->units) plain(unit.box);
     else if (!layout.fleetAlone())
-        d.box(map.mapRect(toQt(layout.highway)), 3, d(Tone::Road), d(Tone::RoadLine), 0.8);
+        d.box(map.mapRect(toQt(layout.network)), 3, d(Tone::Road), d(Tone::RoadLine), 0.8);
     const auto card = [&](std::uint32_t machine, const diagram::Box& box) {
         const cluster::MachinePicture& m = scene_.picture().machines[machine];
         const bool bad = !m.on || (m.registered && !m.ready);

@@ -81,7 +81,7 @@ diagram::Box takeOrStack(Placer& badges, const QList<QRectF>& places) {
 
 // On the way between its two machines, where no other badge is yet.
 void faultOfWay(SceneItems& items, std::size_t index, Placer& badges) {
-    if (items.scene.layout().highway.empty()) return; // A close-up has no roads.
+    if (items.scene.layout().network.empty()) return; // A close-up has no roads.
     const cluster::FaultPicture& fault = items.scene.picture().faults[index];
     const diagram::Road road = diagram::Router(items.scene.picture(), items.scene.layout())
                                    .between(fault.machines[0], fault.others[0]);
@@ -108,7 +108,7 @@ diagram::Box homeOfBadge(const CanvasScene& scene, std::size_t index) {
         if (const diagram::WorkerCard* card = layout.worker(fault.machines[0])) return card->badges;
     }
 
-    if (fault.isCut()) return layout.highway;
+    if (fault.isCut()) return layout.network;
 
     // A tile has a sign instead.
     const std::uint32_t machine = fault.machines[0];

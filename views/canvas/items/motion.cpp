@@ -294,7 +294,7 @@ QVector<QRectF> shapesToKeepFree(const CanvasScene& scene) {
 QPointF missedPlace(const CanvasScene& scene, const diagram::MissedHeartbeats& missed,
                     const QVector<QRectF>& badges) {
     constexpr double step = 3;
-    const double road = scene.layout().highway.centre().y;
+    const double road = scene.layout().network.centre().y;
     QPointF at = toQt(missed.at);
     const double towards = at.y() < road ? step : -step;
     while (std::abs(at.y() - road) > step &&

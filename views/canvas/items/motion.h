@@ -5,7 +5,7 @@
 
 namespace maqueta::views {
 
-// Where the sign of missed heartbeats stands: on the machine's road, nearer to the highway where a
+// Where the sign of missed heartbeats stands: on the machine's road, nearer to the network where a
 // fault's badge has its place.
 QPointF missedPlace(const CanvasScene& scene, const diagram::MissedHeartbeats& missed,
                     const QVector<QRectF>& badges);

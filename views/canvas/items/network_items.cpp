@@ -15,9 +15,9 @@
 namespace maqueta::views {
 namespace {
 
-constexpr double gapRoom = 24; // from the middle of a gap in the highway
+constexpr double gapRoom = 24; // from the middle of a gap in the network
 
-constexpr double rampRoom = 14; // from the middle of a ramp, for what travels on it
+constexpr double cableRoom = 14; // from the middle of a cable, for what travels on it
 
 // What crosses a line of text: from, to.
 using Crossings = QVector<QPair<double, double>>;
@@ -47,14 +47,14 @@ void drawZones(Drawing& d, const Item& item) {
         d.box(b, 16, look(Tone::Road), look(Tone::Line), look.stroke(1.2));
         const Words words{.px = 13, .weight = semiBold, .ink = look(Tone::InkSoft)};
         const double line = b.y() + 18 + look.px(13) * 0.1;
-        Crossings ramps;
+        Crossings cables;
         for (const diagram::WorkerCard& card : item.layout().workers)
-            for (std::size_t i = 1; i < card.ramp.points.size(); ++i)
-                if (const diagram::Point p = card.ramp.points[i - 1], q = card.ramp.points[i];
+            for (std::size_t i = 1; i < card.cable.points.size(); ++i)
+                if (const diagram::Point p = card.cable.points[i - 1], q = card.cable.points[i];
                     std::min(p.y, q.y) < line && std::max(p.y, q.y) > line - look.px(13))
-                    ramps.append({std::min(p.x, q.x) - rampRoom, std::max(p.x, q.x) + rampRoom});
+                    cables.append({std::min(p.x, q.x) - cableRoom, std::max(p.x, q.x) + cableRoom});
         const QString name = toQString(diagram::titleOfGroup(zone.label, zone.name, modelText));
-        d.text({clearOf(ramps, b.x() + 14, d.width(name, words)), line}, name, words);
+        d.text({clearOf(cables, b.x() + 14, d.width(name, words)), line}, name, words);
     }
 }
 
@@ -64,14 +64,14 @@ cablesOf(const diagram::Layout& layout) {
     std::vector<std::pair<std::uint32_t, const diagram::Road*>> cables;
     const auto add = [&](const auto& cards) {
         for (const auto& card : cards)
-            if (card.ramp.points.size() > 1) cables.emplace_back(card.machine, &card.ramp);
+            if (card.cable.points.size() > 1) cables.emplace_back(card.machine, &card.cable);
     };
     if (!layout.fleet) add(layout.workers);
     add(layout.controlPlanes());
     return cables;
 }
 
-void drawRamps(Drawing& d, const Item& item) {
+void drawCables(Drawing& d, const Item& item) {
     const diagram::Layout& layout = item.layout();
     const cluster::Picture& picture = item.picture();
     const auto broken = [&](std::uint32_t machine) {
@@ -79,11 +79,11 @@ void drawRamps(Drawing& d, const Item& item) {
     };
     const auto cutOff = [&](std::uint32_t machine) {
         return std::ranges::any_of(layout.gaps, [&](const diagram::Gap& g) {
-            return std::find(g.ramps.begin(), g.ramps.end(), machine) != g.ramps.end();
+            return std::find(g.cables.begin(), g.cables.end(), machine) != g.cables.end();
         });
     };
     for (const auto& [machine, road] : cablesOf(layout)) {
-        drawRamp(d, *road, 6, broken(machine) || cutOff(machine));
+        drawCable(d, *road, 6, broken(machine) || cutOff(machine));
         if (d.look().controls && item.frame().switches && !broken(machine))
             drawPlug(d, toQt(road->points.front()), road->points.front().y > road->points.back().y,
                      Tone::InkSoft);
@@ -91,8 +91,8 @@ void drawRamps(Drawing& d, const Item& item) {
     if (const auto* traffic = layout.as<diagram::TrafficLayout>();
         traffic && !traffic->folded.empty()) {
         const diagram::Box& box = traffic->foldedBox;
-        drawRamp(d, {{{box.centre().x, box.y}, {box.centre().x, layout.highway.bottom()}}}, 6,
-                 false);
+        drawCable(d, {{{box.centre().x, box.y}, {box.centre().x, layout.network.bottom()}}}, 6,
+                  false);
     }
 }
 
@@ -119,7 +119,7 @@ QPainterPath holeBetween(const QPolygonF& left, QPolygonF right) {
 }
 
 // Whole, or in pieces with jagged ends; each side of a cut in its colour.
-void drawHighway(Drawing& d, const Item& item) {
+void drawNetworkGround(Drawing& d, const Item& item) {
     constexpr double halfGap = 11;
     const Look& look = d.look();
     const QRectF b = item.box;
@@ -169,7 +169,7 @@ QString spokenNetwork(const Item& item) {
 }
 
 void drawNetwork(Drawing& d, const Item& item) {
-    drawHighway(d, item);
+    drawNetworkGround(d, item);
     if (const NetworkSign sign = networkSign(item.scene(), d.look()); !sign.onRoad)
         writeSign(d, sign);
 }
@@ -186,13 +186,13 @@ void drawNetworkSign(Drawing& d, const Item& item) {
 NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
     if (scene.layout().as<diagram::TrafficLayout>()) return {}; // Traffic has its own sign.
     const diagram::Layout& layout = scene.layout();
-    const QRectF b = toQt(layout.highway);
-    double firstRamp = b.right();
-    const auto ramp = [&](const diagram::Road& road) {
-        if (!road.points.empty()) firstRamp = std::min(firstRamp, road.points.back().x);
+    const QRectF b = toQt(layout.network);
+    double firstCable = b.right();
+    const auto cable = [&](const diagram::Road& road) {
+        if (!road.points.empty()) firstCable = std::min(firstCable, road.points.back().x);
     };
-    for (const auto& card : layout.controlPlanes()) ramp(card.ramp);
-    for (const auto& card : layout.workers) ramp(card.ramp);
+    for (const auto& card : layout.controlPlanes()) cable(card.cable);
+    for (const auto& card : layout.workers) cable(card.cable);
     const QString text = CanvasText::tr("Virtual network");
     const double w = textWidth(look, text, signWords(look)) + 2 * aroundSign;
     const double h = std::max(19.0, look.px(15) * 1.15) + 4;
@@ -210,7 +210,7 @@ NetworkSign networkSign(const CanvasScene& scene, const Look& look) {
     }
     // Only messages would cross its name.
     const bool crossed = layout.as<diagram::ControlPlaneLayout>();
-    return {text, box, crossed && box.right() > firstRamp - rampRoom};
+    return {text, box, crossed && box.right() > firstCable - cableRoom};
 }
 
 const diagram::Road* cableOf(const CanvasScene& scene, const QString& machine) {
@@ -236,10 +236,10 @@ QString machineOfCableAt(const CanvasScene& scene, QPointF at) {
 
 void addNetwork(SceneItems& items) {
     items.addLayer("zones", level::roads, drawZones);
-    items.addLayer("ramps", level::roads, drawRamps, isNetworkInFocus);
+    items.addLayer("ramps", level::roads, drawCables, isNetworkInFocus);
     items.add({.key = "network",
                .part = {.kind = Part::Kind::Network},
-               .box = toQt(items.scene.layout().highway),
+               .box = toQt(items.scene.layout().network),
                .draw = drawNetwork,
                .spoken = spokenNetwork,
                .corner = 28});

@@ -158,10 +158,10 @@ void drawEntrance(Drawing& d, const Item& item) {
     const Words words = boldWords(d);
     const QString text = visitorsText(item.picture());
     const double px = d.look().px(12), h = 1.5 * px;
-    const QRectF pill(layout.highway.x, layout.highway.centre().y - h / 2, d.width(text, words) + h,
+    const QRectF pill(layout.network.x, layout.network.centre().y - h / 2, d.width(text, words) + h,
                       h);
     d.pill(pill, d(Tone::Panel), d(Tone::InkSoft), 1.2);
-    d.label({pill.x() + h / 2, layout.highway.centre().y}, text, words);
+    d.label({pill.x() + h / 2, layout.network.centre().y}, text, words);
     item.scene().placer().take(pill);
 }
 
@@ -170,13 +170,13 @@ void drawEntrance(Drawing& d, const Item& item) {
 void drawRoadNote(Drawing& d, const Item& item, const std::vector<diagram::VisitLoss>& losses) {
     const cluster::Picture& picture = item.picture();
     const diagram::Layout& layout = item.layout();
-    const double px = d.look().px(12), h = 1.5 * px, y = layout.highway.centre().y;
+    const double px = d.look().px(12), h = 1.5 * px, y = layout.network.centre().y;
     const NetworkSign sign = networkSign(item.scene(), d.look());
-    const bool signHere = !sign.text.isEmpty() && sign.box.x() > layout.highway.centre().x;
-    const double right = signHere ? sign.box.x() - px / 2 : layout.highway.right() - px;
+    const bool signHere = !sign.text.isEmpty() && sign.box.x() > layout.network.centre().x;
+    const double right = signHere ? sign.box.x() - px / 2 : layout.network.right() - px;
     const auto* plane = layout.as<diagram::ControlPlaneLayout>();
     const bool hasBalancer = plane && plane->loadBalancerMachine >= 0;
-    const double entrance = layout.highway.x + 12 * px;
+    const double entrance = layout.network.x + 12 * px;
     const double room = right - (hasBalancer ? plane->loadBalancer.right() : entrance) - 3 * px;
     const cluster::VisitSummary lately = picture.visits().lately;
     if (lately.failed == 0) {
@@ -189,7 +189,7 @@ void drawRoadNote(Drawing& d, const Item& item, const std::vector<diagram::Visit
             parts << CanvasText::tr("1 dot = %1 visits").arg(perDot);
 
         const Words words = softWords(d, Qt::AlignRight);
-        const double besideBalancer = right - layout.highway.centre().x - 6 * px;
+        const double besideBalancer = right - layout.network.centre().x - 6 * px;
         const QString key =
             d.firstThatFits({parts.join(" · "), parts.value(0)}, words, besideBalancer);
         if (!key.isEmpty()) d.label({right, y}, key, words);
@@ -267,7 +267,7 @@ void drawVisits(Drawing& d, const Item& item) {
     if (picture.visitors.empty()) return;
     const diagram::VisitRates rates = diagram::visitRatesOf(picture);
     const std::vector<std::int32_t> said = drawVisitFigures(d, item, rates);
-    if (!item.scene().board() && 1.2 * d.look().px(12) <= layout.highway.h) {
+    if (!item.scene().board() && 1.2 * d.look().px(12) <= layout.network.h) {
         if (!isEntranceTaken(layout)) drawEntrance(d, item);
         std::vector<diagram::VisitLoss> unsaid = rates.losses;
         std::erase_if(unsaid, [&](const diagram::VisitLoss& loss) {

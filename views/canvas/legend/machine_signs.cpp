@@ -70,19 +70,19 @@ void drawMemberLamp(Drawing& d, QPointF at, MemberLamp lamp) {
         d.dot(at, 5.2, {}, d(lamp == MemberLamp::Waiting ? Tone::Pending : Tone::NotReady), 1.6);
 }
 
-void drawRamp(Drawing& d, const diagram::Road& road, double width, bool broken) {
+void drawCable(Drawing& d, const diagram::Road& road, double width, bool broken) {
     const Look& look = d.look();
     if (look.paper) width /= 2; // On white they would be the heaviest ink.
     if (!broken) {
-        d.stroke(toQt(road, 6), look(Tone::Ramp), look.stroke(width));
+        d.stroke(toQt(road, 6), look(Tone::Cable), look.stroke(width));
         return;
     }
     const double length = road.length();
     const double gap = std::min(12.0, length * 0.5) / length;
     const double from = 0.5 - gap / 2;
     const double to = 0.5 + gap / 2;
-    d.stroke(toQt(road.upTo(from), 6), look(Tone::Ramp), look.stroke(width));
-    d.stroke(toQt(road.reversed().upTo(1 - to), 6), look(Tone::Ramp), look.stroke(width));
+    d.stroke(toQt(road.upTo(from), 6), look(Tone::Cable), look.stroke(width));
+    d.stroke(toQt(road.reversed().upTo(1 - to), 6), look(Tone::Cable), look.stroke(width));
     d.strokeAt(toQt(road.at(0.5)), polyline({{-9, -4}, {-3, 3}, {2, -4}, {9, 4}}),
                look(Tone::Partitioned), look.stroke(2.4));
 }

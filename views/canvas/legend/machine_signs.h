@@ -28,7 +28,7 @@ enum class MemberLamp : quint8 { Voted, Lit, Waiting, Dark };
 void drawMemberLamp(Drawing& d, QPointF at, MemberLamp lamp);
 
 // Draws a machine's link to the network. A broken link has a jagged gap.
-void drawRamp(Drawing& d, const diagram::Road& road, double width, bool broken);
+void drawCable(Drawing& d, const diagram::Road& road, double width, bool broken);
 void drawPlug(Drawing& d, QPointF socket, bool comesFromAbove, Tone tone);
 // A link with a fault, in the directions of the arrowheads.
 void drawFaultyWay(Drawing& d, const diagram::Road& road, bool oneWay);

@@ -268,7 +268,7 @@ std::vector<SignGroup> MachineSigns::groups() {
     groups.back().signs = {
         {tr("Broken link"), tr("A cable is out, or the network is cut here (a partition)."),
          [](Drawing& d, QPointF at, double half) {
-             drawRamp(d, roadThrough(at, 4 * half), 6, true);
+             drawCable(d, roadThrough(at, 4 * half), 6, true);
          }},
         {tr("Faulty link"),
          tr("Messages between two machines are slow or lost, in the direction of the arrow."),

@@ -29,7 +29,7 @@ bool CableTool::isInSocket() const {
     const QRectF card = view().boxOf(machinePart(machine_));
     return QLineF(*plug_, toQt(cable->points.front())).length() * view().zoom() < reach ||
            (!isPlugged(machine_) &&
-            (card.contains(*plug_) || toQt(scene().layout().highway).contains(*plug_)));
+            (card.contains(*plug_) || toQt(scene().layout().network).contains(*plug_)));
 }
 
 void CableTool::cancel() {

@@ -87,7 +87,7 @@ QPointF CardMover::shiftToFreePlace(const Cards& cards, QPointF wanted) const {
     QList<QRectF> others = cardsBut(cards);
     others << view().boxOf({.kind = Part::Kind::Network});
     if (const auto* plane = scene().layout().as<diagram::ControlPlaneLayout>())
-        others << toQt(plane->records.box) << toQt(plane->photo);
+        others << toQt(plane->records.box) << toQt(plane->snapshotCard);
     for (QRectF& other : others)
         if (!other.isEmpty()) other += QMarginsF(2, 2, 2, 2);
 

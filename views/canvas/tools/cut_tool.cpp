@@ -27,18 +27,18 @@ QPainterPath arrow(QPointF from, QPointF to) {
 
 QVector<CutTool::Stop> CutTool::stops() const {
     QVector<Stop> out;
-    const auto add = [&](std::uint32_t machine, const diagram::Road& ramp, double fallback) {
+    const auto add = [&](std::uint32_t machine, const diagram::Road& cable, double fallback) {
         const auto& shown = scene().picture().machines[machine];
         if (!shown.exists) return; // a Node object alone has no side
         out.append(
-            {toQString(shown.spec.name), ramp.points.empty() ? fallback : ramp.points.back().x});
+            {toQString(shown.spec.name), cable.points.empty() ? fallback : cable.points.back().x});
     };
     const diagram::Layout& layout = scene().layout();
     for (const auto& card : layout.controlPlanes())
-        add(card.machine, card.ramp, card.box.centre().x);
+        add(card.machine, card.cable, card.box.centre().x);
     // In the grid, the line runs between two columns.
     for (const auto& card : layout.workers)
-        add(card.machine, layout.grid() ? diagram::Road() : card.ramp, card.box.centre().x);
+        add(card.machine, layout.grid() ? diagram::Road() : card.cable, card.box.centre().x);
     if (const diagram::WorkloadsLayout* grid = layout.grid())
         for (std::size_t i = 0; i < grid->tiles.size(); ++i)
             if (!layout.worker(grid->tiles[i].machine))
@@ -52,13 +52,13 @@ QVector<CutTool::Stop> CutTool::stops() const {
     return out;
 }
 
-// Between every two ramps that are not in line.
+// Between every two cables that are not in line.
 QVector<double> CutTool::places() const {
-    const QVector<Stop> ramps = stops();
+    const QVector<Stop> cables = stops();
     QVector<double> out;
-    for (qsizetype i = 1; i < ramps.size(); ++i)
-        if (ramps[i].x - ramps[i - 1].x > 1) out.append((ramps[i].x + ramps[i - 1].x) / 2);
-    if (out.isEmpty()) out.append(scene().layout().highway.centre().x);
+    for (qsizetype i = 1; i < cables.size(); ++i)
+        if (cables[i].x - cables[i - 1].x > 1) out.append((cables[i].x + cables[i - 1].x) / 2);
+    if (out.isEmpty()) out.append(scene().layout().network.centre().x);
     return out;
 }
 
@@ -93,7 +93,7 @@ void CutTool::finish(bool apply) {
 bool CutTool::press(const QMouseEvent& event) {
     if (!active_) return false;
     const QPoint at = event.pos();
-    const QPointF point = view().mapToScene(at), arrows(x_, scene().layout().highway.centre().y);
+    const QPointF point = view().mapToScene(at), arrows(x_, scene().layout().network.centre().y);
     const Part part = view().partAt(at);
     if (apply_.contains(at) || cancel_.contains(at))
         finish(apply_.contains(at));
@@ -169,7 +169,7 @@ QStringList CutTool::side(bool a) const {
 }
 
 void CutTool::drawLine(Drawing& d, double x) const {
-    const QRectF road = toQt(scene().layout().highway);
+    const QRectF road = toQt(scene().layout().network);
     QPainterPath line(QPointF(x, road.top() - 16));
     constexpr double pitch = 12;
     for (int bend = 0; pitch * bend < road.height() + 20; ++bend)
@@ -201,7 +201,7 @@ void CutTool::drawScene(Drawing& d) const {
                  .above = true});
     }
     drawLine(d, x_);
-    const QPointF at(x_, scene().layout().highway.centre().y);
+    const QPointF at(x_, scene().layout().network.centre().y);
     d.dot(at, arrowReach, d(Tone::Panel), d(Tone::Partitioned), d.look().stroke(2));
     const QPointF left = at - QPointF(13, 0), right = at + QPointF(13, 0);
     const QColor ink = d(Tone::Ink);

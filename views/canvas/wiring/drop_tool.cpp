@@ -162,7 +162,7 @@ QRect DropTool::bin() const {
 
     QRect box(0, 0, 120, 44);
     const QRect all = view().viewport()->rect() - QMargins(12, 12, 12, 12);
-    const diagram::Box& network = scene().layout().highway;
+    const diagram::Box& network = scene().layout().network;
     box.moveBottomRight(all.bottomRight());
     if (const QPoint on = view().mapFromScene(toQt(network).center());
         !network.empty() && all.contains(on))

@@ -152,11 +152,11 @@ void addView(SceneItems& items, const diagram::WorkloadsLayout& grid) {
     } else {
         items.add({.key = "network",
                    .part = {.kind = Part::Kind::Network},
-                   .box = toQt(layout.highway),
+                   .box = toQt(layout.network),
                    .level = level::roads,
                    .draw = drawHiddenNetwork,
                    .spoken = [](const Item& item) { return partName(item.part); },
-                   .corner = layout.highway.h / 2});
+                   .corner = layout.network.h / 2});
         addGlyphs(items);
     }
 
