@@ -1,5 +1,6 @@
 // Notes hold on to their things in every layout, and cover nothing on paper.
 #include "application/graph.h"
+#include "diagram/layout/free_place.h"
 #include "diagram/notes/hold_note.h"
 #include "diagram/notes/stand_ins.h"
 #include "diagram/text/wrap.h"
@@ -63,6 +64,16 @@ private Q_SLOTS:
                 Lines({"ñññññ", "ñ"}));
         QVERIFY(diagram::wrapText("ab", {.width = 0, .px = 13, .splitsWords = true}) ==
                 Lines({"a", "b"}));
+    }
+
+    void aBoxMovesToTheNearestPlaceThatIsFree() {
+        const Box page{0, 0, 400, 200};
+        const std::array taken{Box{100, 0, 100, 200}};
+
+        const Box place = diagram::bestPlaceNear({170, 50, 40, 20}, page, taken);
+        QCOMPARE(place.y, 50);
+        QVERIFY(place.x >= 200 && place.x < 205);
+        QCOMPARE(diagram::bestPlaceNear({20, 50, 40, 20}, page, taken).x, 20);
     }
 
     void aTextFollowsItsThingAndWaitsWhileItIsAway() {

@@ -1,4 +1,5 @@
 // Text is measured with one table, and a name that is shortened still differs from the others.
+#include "diagram/text/picture_names.h"
 #include "diagram/text/short_names.h"
 #include "diagram/text/wrap.h"
 #include "test_program.h"
@@ -26,6 +27,12 @@ private Q_SLOTS:
                 Lines({"a", "requested", "b"}));
         QVERIFY(diagram::wrapText("a b c", {.width = 0.7, .px = 1, .mostLines = 2}) ==
                 Lines({"a", "b c"}));
+    }
+
+    void aGroupSaysZoneOnce() {
+        QCOMPARE(diagram::titleOfGroup({}, "a", {}), "zone a");
+        QCOMPARE(diagram::titleOfGroup({}, "zone-a", {}), "zone-a");
+        QCOMPARE(diagram::titleOfGroup("example.org/pool", "gpu", {}), "pool: gpu");
     }
 
     void aSharedPrefixGoesFirst() {

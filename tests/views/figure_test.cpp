@@ -526,7 +526,8 @@ private Q_SLOTS:
             if (subject != cluster::Subject::Traffic) QVERIFY(figure.millimetres.height() <= 245);
             QVERIFY(figure.says("recommendationservice") && figure.says("worker-2 has no power"));
             QString last = QStringLiteral("worker-%1").arg(workers);
-            if (isTraffic && workers > 5) last = QStringLiteral("+%1").arg(workers - 3);
+
+            if (isTraffic && workers > 8) last = QStringLiteral("+%1").arg(workers - 6);
             if (subject == cluster::Subject::Workloads && workers > 6) last = "zone b";
             QVERIFY(figure.texts.contains(last));
             for (const char* absent : {"Snapshots", "The last thing"})

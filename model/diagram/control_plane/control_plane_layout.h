@@ -47,13 +47,12 @@ struct ControlPlaneLayout {
     std::int32_t clientMachine = -1;
     Box loadBalancer;
     std::int32_t loadBalancerMachine = -1;
-    Box shelf;  // The count of further snapshots, below `snapshot's card`. Equals `camera` if there
-                // are none.
-    Box camera; // The button that takes a snapshot.
+    Box shelf;                // The count of further snapshots. Equals `camera` if there are none.
+    Box camera;               // The button that takes a snapshot.
     Box snapshotCard;         // The story's snapshot, or else the newest. Empty if none is shown.
-    Box snapshotPlace;        // Where `snapshot's card` is, or where the first one will be.
-    Box restore;              // The button on `snapshot's card`.
-    std::size_t snapshot = 0; // The snapshot in `snapshot's card`; index into Picture::snapshots.
+    Box snapshotPlace;        // Where that card is, or where the first one will be.
+    Box restore;              // The button on that card.
+    std::size_t snapshot = 0; // That card's index into Picture::snapshots.
     std::vector<ControlPlaneCard> cards;
     Box etcdState;
     Tray tray;

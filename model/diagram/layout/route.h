@@ -1,6 +1,5 @@
-// The real road of a message: out of its process, down the cable, along the network, up the cable;
-// a short inner road between two processes of
-// one machine. Nothing leaves the roads, because nothing teleports.
+// The road of a message: out of its process, down the cable, along the network and up the other
+// cable. Two processes of one machine have a short inner road. Nothing leaves the roads.
 #pragma once
 
 #include "diagram/layout/layout.h"

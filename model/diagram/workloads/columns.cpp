@@ -117,12 +117,12 @@ std::vector<std::uint32_t> pickedWorkers(const cluster::Picture& picture,
 }
 
 // How many columns of workers and zones fit beside the others, at the smallest text. At least two.
-std::size_t roomForColumns(const LayoutOptions& options, GridColumns columns, double records) {
+std::size_t roomForColumns(const LayoutOptions& options, GridColumns columns) {
     columns.workers.resize(mostWorkerColumns);
     if (options.room.empty()) return columns.workers.size();
 
     const double width = options.room.w / options.room.lettering.smallest;
-    while (columns.workers.size() > 2 && columns.leastWidth(records) > width)
+    while (columns.workers.size() > 2 && columns.leastWidth(narrowestRecords) > width)
         columns.workers.pop_back();
     return columns.workers.size();
 }
@@ -267,7 +267,7 @@ double GridColumns::roomyWidth() const {
 }
 
 GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& options,
-                          double records, WorkloadsLayout& grid) {
+                          WorkloadsLayout& grid) {
     const auto table = cluster::podTableOf(picture);
     GridColumns columns;
     std::vector<std::uint32_t> others;
@@ -280,7 +280,7 @@ GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& 
 
     columns.leastColumn = leastColumnOf(options);
     columns.zones = others.empty() ? 0 : 1;
-    const std::size_t room = roomForColumns(options, columns, records);
+    const std::size_t room = roomForColumns(options, columns);
     if (columns.workers.size() > std::max(room, mostPickedWorkers + 1) &&
         !hasRoomForAll(picture, options, columns)) {
         grid.zones.labels = options.fleet;

@@ -72,9 +72,10 @@ inline std::string imageThatFits(const std::string& image, const TextRow& line,
     return isImage && !line.fits(image, style) ? image.substr(tag) : image;
 }
 
-// columns.cpp. Workers become zones before the records get fewer ems than `records`.
+// columns.cpp
+
 GridColumns chooseColumns(const cluster::Picture& picture, const LayoutOptions& options,
-                          double records, WorkloadsLayout& grid);
+                          WorkloadsLayout& grid);
 // Whether the records are wide enough for all their required facts in one line.
 bool holdsRecordsInOneLine(const GridDraft& draft, double width);
 double badgeHeightOf(const GridDraft& draft, double width);

@@ -16,10 +16,6 @@ constexpr double gridMargin = 0.9, usualGridWidth = 76, usualGridHeight = 39, gr
 constexpr double narrowRecords = 21, networkHeight = 3;
 constexpr double leastGridHeight = 16; // The heads, a namespace, one record and the folded row.
 
-double leastRecordsOf(const RecordNeeds& needs) {
-    return std::clamp(needs.inTwoLines, narrowestRecords, narrowRecords);
-}
-
 // Text is as large as whole names allow, down to what a class can read. Below that it shrinks only
 // for the required facts.
 Fit gridFitOf(const LayoutOptions& options, const GridColumns& columns, const RecordNeeds& needs,
@@ -31,7 +27,8 @@ Fit gridFitOf(const LayoutOptions& options, const GridColumns& columns, const Re
         std::max(0.75 * usualGridWidth, columns.widthWithWholeNames(needs.inTwoLines));
     const double wanted = std::max(
         room.readableWords(), std::min({room.h / height, room.w / whole, room.largestWords()}));
-    const double least = columns.leastWidth(leastRecordsOf(needs));
+    const double least =
+        columns.leastWidth(std::clamp(needs.inTwoLines, narrowestRecords, narrowRecords));
     const double fitting = std::min({wanted, room.w / least, room.h / leastGridHeight});
     return fitOfText(room.lettering, std::max(room.lettering.smallest, fitting));
 }
@@ -138,9 +135,9 @@ Layout gridLayoutOf(const cluster::Picture& picture, const LayoutOptions& option
     WorkloadsLayout& grid = layout.subject.emplace<WorkloadsLayout>();
     grid.showsNetwork =
         hasFaultOfNetwork(picture) || (options.compared && hasFaultOfNetwork(*options.compared));
+    GridColumns columns = chooseColumns(picture, options, grid);
     const GridOwners owners = gridOwnersOf(picture, options);
     RecordNeeds needs = recordNeedsOf(owners, options);
-    GridColumns columns = chooseColumns(picture, options, leastRecordsOf(needs), grid);
 
     const double legend = options.drawsLegend() ? gridLegend : 0,
                  buttons = options.room.buttons ? 1.3 : 0.4;

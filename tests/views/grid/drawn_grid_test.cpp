@@ -234,6 +234,20 @@ private Q_SLOTS:
         }
     }
 
+    void workersBecomeZonesOnlyWhenTheScreenIsFull() {
+        tests::GridStage stage(12);
+        stage.apply(tests::GridStage::pods("web", 6));
+        const auto columnsIn = [&](QSizeF room) {
+            views::CanvasScene scene;
+            stage.show(scene, room);
+            checkOverlaps(scene);
+            return scene.layout().workers.size();
+        };
+
+        QVERIFY(columnsIn({1166, 607}) < 8);
+        QCOMPARE(columnsIn({2360, 1250}), 12U);
+    }
+
     void cleanupTestCase() const { QVERIFY(records_ > 0 && claims_ > 0); }
 };
 

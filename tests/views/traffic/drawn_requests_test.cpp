@@ -153,6 +153,22 @@ class DrawnRequestsTest : public QObject {
                  isFailure(event));
     }
 
+    // Roads are upright or level, so a stretch is a thin box.
+    static void checkCardsOnWay(const views::CanvasScene& scene) {
+        const std::vector<diagram::Point>& way = scene.layout().shapes.lines.back().road.points;
+        for (const diagram::WorkerCard& card : scene.layout().workers) {
+            const diagram::Box near = diagram::grown(card.box, 1);
+            if (near.contains(way.front()) || near.contains(way.back())) continue;
+
+            for (std::size_t i = 1; i < way.size(); ++i) {
+                const QRectF stretch(QPointF(way[i - 1].x, way[i - 1].y),
+                                     QPointF(way[i].x, way[i].y));
+                QVERIFY(
+                    !stretch.normalized().adjusted(-1, -1, 1, 1).intersects(views::toQt(card.box)));
+            }
+        }
+    }
+
     static void checkWords(views::CanvasScene& scene) {
         std::vector<views::Written> words;
         views::Look look = scene.look();
@@ -191,6 +207,7 @@ class DrawnRequestsTest : public QObject {
             scene.fitInto(room, 2);
             checkAddresses(scene, requestEventOf(*step->beat), truth);
             checkWay(scene, requestEventOf(*step->beat), truth);
+            checkCardsOnWay(scene);
             checkWords(scene);
 
             std::vector<double> pods;
@@ -249,6 +266,24 @@ private Q_SLOTS:
             follow(stage, target, QSizeF(chance.bounded(850, 1700), chance.bounded(390, 900)));
         }
         QVERIFY(addresses_ > 30);
+    }
+
+    void aHighScreenHasFurtherRowsOfWorkers() {
+        tests::RequestStage stage(12);
+        const Target web{"web", Event::Arrives};
+        stage.apply(tests::RequestStage::pods("client", 1, "nodeName: worker-12") +
+                    manifestsOf(web, 6));
+        const QSizeF high(1500, 1700);
+        follow(stage, web, high);
+
+        views::CanvasScene scene;
+        scene.setFrame(stage.frameOf(stage.lastStory()->steps.back()));
+        scene.fitInto(high, 1);
+        std::multiset<double> tops;
+        for (const diagram::WorkerCard& card : scene.layout().workers)
+            if (card.box.y > scene.layout().network.y) tops.insert(card.box.y);
+        QCOMPARE(tops.size(), 12U);
+        QVERIFY(*tops.begin() < *tops.rbegin());
     }
 };
 

@@ -38,18 +38,28 @@ void drawSnapshotWorkloads(Drawing& d, const CanvasScene& scene,
     for (const auto& [hue, workload] : shown) names.push_back(workload->name);
     shown.resize(std::min(rows, shown.size()));
 
+    const auto bare = [&](const std::string& name) {
+        return diagram::withoutPrefix(name, diagram::droppablePrefixOf(name, names));
+    };
+    const auto fitsAfter = [&](double indent, const std::string& text) {
+        return d.fits(toQString(text), {.px = 12}, head.width() - 12 - indent - 0.2 * px);
+    };
+    // Before a name is cut, the row's border takes the colour of its hexagon.
+    const bool hasHexagons = std::ranges::all_of(
+        shown, [&](const auto& row) { return fitsAfter(1.6 * px, bare(row.second->name)); });
+    const double indent = (hasHexagons ? 1.6 : 0.25) * px;
+    const auto fits = std::bind_front(fitsAfter, indent);
+
     for (std::size_t i = 0; i < shown.size(); ++i) {
         const auto [hue, workload] = shown[i];
         const QRectF card(head.x() + 6, head.bottom() + 1 + pitch * double(i), head.width() - 12,
                           pitch - 1);
-        const QPointF at(card.x() + 0.8 * px, card.center().y());
-        d.box(card, 2, d(Tone::Panel), d(Tone::RecordLine), 0.8);
+        const QColor colour = workloadHue(hue, d.look().theme);
+        const bool isCount = i + 1 == rows && all > rows;
+        d.box(card, 2, d(Tone::Panel), hasHexagons || isCount ? d(Tone::RecordLine) : colour, 0.8);
 
-        const Words words{.px = 12, .ink = d(Tone::Ink), .widest = card.width() - 1.8 * px};
-        const auto fits = [&](const std::string& text) {
-            return d.fits(toQString(text), words, words.widest);
-        };
-        if (i + 1 == rows && all > rows) {
+        const Words words{.px = 12, .ink = d(Tone::Ink), .widest = card.width() - indent};
+        if (isCount) {
             const QString more = QStringLiteral("+%1").arg(all - i);
             const QString count =
                 CanvasText::tr("%1 workloads").arg(i == 0 ? QString::number(all) : more);
@@ -58,15 +68,14 @@ void drawSnapshotWorkloads(Drawing& d, const CanvasScene& scene,
             return;
         }
 
-        d.stroke(hexagon(at, 0.42 * px), workloadHue(hue, d.look().theme), 1.5);
+        if (hasHexagons)
+            d.stroke(hexagon({card.x() + 0.8 * px, card.center().y()}, 0.42 * px), colour, 1.5);
         const std::string wanted = workload->lasts() ? " ×" + std::to_string(workload->wanted) : "";
         // The count gives way before the name loses more than its prefix.
         const std::string& name = workload->name;
-        const bool hasCount =
-            fits(diagram::withoutPrefix(name, diagram::droppablePrefixOf(name, names)) + wanted);
-        const std::string text =
-            diagram::withShorterName(hasCount ? name + wanted : name, name, names, fits);
-        d.label(at + QPointF(0.8 * px, 0), toQString(text), words);
+        const std::string text = diagram::withShorterName(
+            fits(bare(name) + wanted) ? name + wanted : name, name, names, fits);
+        d.label({card.x() + indent, card.center().y()}, toQString(text), words);
     }
 }
 

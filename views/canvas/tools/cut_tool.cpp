@@ -93,7 +93,8 @@ void CutTool::finish(bool apply) {
 bool CutTool::press(const QMouseEvent& event) {
     if (!active_) return false;
     const QPoint at = event.pos();
-    const QPointF point = view().mapToScene(at), arrows(x_, scene().layout().network.centre().y);
+    const QPointF point = view().mapToScene(at),
+                  arrows(snapped(x_), scene().layout().network.centre().y);
     const Part part = view().partAt(at);
     if (apply_.contains(at) || cancel_.contains(at))
         finish(apply_.contains(at));
@@ -141,7 +142,7 @@ void CutTool::moveLine(double x) {
 
 void CutTool::stepLine(int by) {
     const QVector<double> all = places();
-    const qsizetype now = all.indexOf(x_);
+    const qsizetype now = all.indexOf(snapped(x_));
     moveLine(all[std::clamp<qsizetype>(now + by, 0, all.size() - 1)]);
 }
 
@@ -200,8 +201,9 @@ void CutTool::drawScene(Drawing& d) const {
                  .align = Qt::AlignHCenter,
                  .above = true});
     }
-    drawLine(d, x_);
-    const QPointF at(x_, scene().layout().network.centre().y);
+    // The cables may have moved since the line was put between them.
+    const QPointF at(snapped(x_), scene().layout().network.centre().y);
+    drawLine(d, at.x());
     d.dot(at, arrowReach, d(Tone::Panel), d(Tone::Partitioned), d.look().stroke(2));
     const QPointF left = at - QPointF(13, 0), right = at + QPointF(13, 0);
     const QColor ink = d(Tone::Ink);
