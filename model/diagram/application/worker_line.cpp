@@ -77,6 +77,18 @@ WorkerLine workerLineOf(const cluster::Picture& picture, const LayoutOptions& op
 
     std::vector<double> needed(machines.size());
     std::ranges::transform(machines, needed.begin(), widthOf);
+    // A strip without room for the count of its pods would seem to have none.
+    for (const std::size_t mostShown : {8U, 0U}) {
+        std::vector<double> withPods = needed;
+        for (std::size_t i = 0; i < machines.size(); ++i)
+            withPods[i] +=
+                std::max(34.0, 6 + 11 * double(std::min(table->on(machines[i]).size(), mostShown)));
+        if (line.unseen > 0 || std::reduce(withPods.begin(), withPods.end()) > room) continue;
+
+        needed = std::move(withPods);
+        break;
+    }
+
     line.isNamed = line.unseen == 0 && name + std::max(withUsualMarks * double(machines.size()),
                                                        std::reduce(needed.begin(), needed.end())) <=
                                            width;

@@ -116,8 +116,15 @@ std::vector<RecordCard> preferredCards(const cluster::Picture& picture, const St
     for (std::size_t i = picture.pods.size(); i > 0 && picture.pods[i - 1].onlyRunning; --i)
         add(story::workloadOf(picture.pods[i - 1]), true);
     addFromList(lacksReadyPods);
-    for (const story::WorkloadId& name : told.earlier) add(name, false);
-    addFromList([](const auto& workload) { return !workload.lasts() || workload.wanted > 0; });
+    const auto isLive = [](const auto& workload) {
+        return !workload.lasts() || workload.wanted > 0;
+    };
+    for (const story::WorkloadId& name : told.earlier)
+        addFromList([&](const auto& workload) {
+            return workload.name == name.name && story::isSame(story::idOf(workload), name) &&
+                   isLive(workload);
+        });
+    addFromList(isLive);
     addRecordCards(cards, records, false);
     addFromList([](const auto&) { return true; });
     for (const story::WorkloadId& name : told.deleted) add(name, true);

@@ -231,8 +231,12 @@ std::size_t addWorkerRows(TrafficDraft& draft, std::vector<std::uint32_t> worker
         for (Box& row : rows) row.w -= width + gap;
         return Box{rows.front().right() + gap, rows.front().y, width, rows.front().h};
     };
-    const std::size_t inRow = fitting(0) / rows.size();
-    rows.resize(std::clamp<std::size_t>((workers.size() + inRow - 1) / inRow, 1, rows.size()));
+    // Further rows are used before the names of pods get short of room.
+    constexpr double roomyCard = 20;
+    const auto inRow = std::max<std::size_t>(
+        std::size_t((rows.front().w + gap) / std::max(least, roomyCard * words)), 4);
+    const std::size_t columns = std::min(inRow, fitting(0) / rows.size());
+    rows.resize(std::clamp<std::size_t>((workers.size() + columns - 1) / columns, 1, rows.size()));
 
     if (draft.options.room.addWorker && fitting(addButtonWidth * words + gap) >= workers.size())
         draft.layout.addWorker = takeFromRight(addButtonWidth * words);

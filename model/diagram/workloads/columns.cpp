@@ -49,8 +49,11 @@ ColumnWidths columnWidthsOf(const GridDraft& draft, double width) {
         workers * std::max(usualColumn, std::min(columns.style.longestName, 12.0) + 1);
 
     const double roomy = std::clamp((free - least) / (usual - least), -0.4, 1.5);
-    const double records = std::max(std::lerp(leastRecords, usualRecords, roomy),
-                                    std::min(needed, mostRecords - button));
+    const double besideNames =
+        free - usualNoNode - workers * (columns.style.longestName + columnMargins);
+    const double wanted =
+        std::min(std::lerp(leastRecords, usualRecords, roomy), std::max(usualRecords, besideNames));
+    const double records = std::max(wanted, std::min(needed, mostRecords - button));
     const double spare = std::max(0.0, mostRecords - button - records);
     const double noNode =
         std::min(std::lerp(leastNoNode, usualNoNode, roomy), leastNoNode + spare / (workers + 1));

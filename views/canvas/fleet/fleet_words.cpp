@@ -29,7 +29,7 @@ QStringList namesOfZone(const diagram::Fleet& fleet, std::size_t zone) {
 
     const QString title =
         toQString(diagram::titleOfGroup(fleet.labels.columns, group.name, modelText));
-    if (group.name.empty()) return {title, QStringLiteral("–")};
+    if (group.name.empty()) return {title, title, QStringLiteral("–")};
 
     std::vector<std::string> all;
     for (const diagram::FleetZone& other : fleet.zones) all.push_back(other.group.name);

@@ -31,8 +31,8 @@ QList<WhyText> waysToSayWhy(const Drawing& d, const QString& who, const cluster:
         {who, word, plain}, {whoWithin(12), word, plain}, {whoWithin(8), word, plain}};
     if (!plain.isEmpty() && !who.isEmpty()) ways << WhyText{whoWithin(8), {}, plain};
     if (!word.isEmpty())
-        ways << WhyText{whoWithin(8), word, {}} << WhyText{whoWithin(5), word, {}}
-             << WhyText{{}, word, {}};
+        ways << WhyText{who, word, {}} << WhyText{whoWithin(8), word, {}}
+             << WhyText{whoWithin(5), word, {}} << WhyText{{}, word, {}};
     return ways;
 }
 
