@@ -34,7 +34,7 @@ work=build/bundle
 top=$work/$name
 doc=$top/share/doc/maqueta
 rm -rf $work
-mkdir -p "$top/bin" "$top/lib" "$doc/licenses" "$doc/resources"
+mkdir -p "$top/bin" "$top/lib/maqueta" "$doc/licenses" "$doc/resources"
 
 # take FILE FOLDER copies a file of a Debian package into the archive, and remembers it for its licence.
 take() {
@@ -44,6 +44,7 @@ take() {
 
 say "collecting the program and what it needs"
 strip -o "$top/bin/maqueta" "$program"
+strip -o "$top/lib/maqueta/video.so" "$(dirname "$program")/lib/maqueta/video.so"
 install $kubectl/kubectl "$top/bin"
 mkdir -p "$top/share/man/man1"
 sh packaging/man_page.sh "$program" "$top/share/man/man1/maqueta.1"
@@ -72,7 +73,7 @@ done
 desktop='c|m|mvec|dl|rt|pthread|resolv|stdc\+\+|gcc_s|X11|X11-xcb|xcb|fontconfig|freetype|harfbuzz|expat|z'
 desktop="/(ld-linux.*|lib($desktop|drm|xcb-dri3|wayland-[a-z]+))\\.so"
 # A newer compiler may have brought its own copies of some, whose origin dpkg does not know.
-LD_LIBRARY_PATH=/usr/lib/$(uname -m)-linux-gnu ldd "$program" "$top"/plugins/*/*.so >$work/needed
+LD_LIBRARY_PATH=/usr/lib/$(uname -m)-linux-gnu ldd "$program" "$top"/lib/maqueta/* "$top"/plugins/*/*.so >$work/needed
 ! grep 'not found' $work/needed || die "this system lacks the libraries above"
 awk '$2 == "=>" { print $3 }' $work/needed | sort -u | grep -vE "$desktop" | while read -r library; do
     take "$library" lib
@@ -82,7 +83,7 @@ done
 # does not reach the shell in the terminal. A library's own search path would switch it off.
 # shellcheck disable=SC2016 # the loader fills it in
 patchelf --force-rpath --set-rpath '$ORIGIN/../lib' "$top/bin/maqueta"
-for library in "$top"/lib/* "$top"/plugins/*/*; do
+for library in "$top"/lib/*.so* "$top"/lib/maqueta/* "$top"/plugins/*/*; do
     [ -z "$(patchelf --print-rpath "$library")" ] || patchelf --remove-rpath "$library"
 done
 
@@ -111,7 +112,7 @@ say "packing"
 tar --create --file $work/all.tar --directory $work --owner=0 --group=0 --numeric-owner --sort=name "$name"
 # It writes gzip's format, a few percent smaller.
 libdeflate-gzip -10 -c $work/all.tar >"$archive"
-glibc=$(objdump -p "$top"/bin/maqueta "$top"/bin/kubectl "$top"/lib/* "$top"/plugins/*/* |
+glibc=$(objdump -p "$top"/bin/maqueta "$top"/bin/kubectl "$top"/lib/*.so* "$top"/plugins/*/* |
     sed -n 's/.* GLIBC_\(2[.0-9]*\)$/\1/p' | sort -V | tail -n 1)
 rm -rf $work
 bytes=$(wc -c <"$archive")

@@ -6,11 +6,14 @@
 namespace maqueta::views {
 
 std::unique_ptr<FilmWriter> filmWriter(PictureFormat format, const FilmForm& form) {
-    return format == PictureFormat::Gif ? gifWriter(form) : videoWriter(format, form);
+    return format == PictureFormat::Gif ? gifWriter(form)
+           : videoModule()              ? videoModule()->writer(format, form)
+                                        : nullptr;
 }
 
 bool canFilm(PictureFormat format) {
-    return format == PictureFormat::Gif ? canGif() : canVideo(format);
+    return format == PictureFormat::Gif ? canGif()
+                                        : videoModule() && videoModule()->canWrite(format);
 }
 
 } // namespace maqueta::views

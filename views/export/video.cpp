@@ -169,8 +169,6 @@ private:
     bool open_ = false;
 };
 
-} // namespace
-
 bool canVideo(PictureFormat format) {
     const VideoKind* kind = kindOf(format);
     return kind && avcodec_find_encoder_by_name(kind->encoder);
@@ -180,6 +178,17 @@ std::unique_ptr<FilmWriter> videoWriter(PictureFormat format, const FilmForm& fo
     if (!canVideo(format)) return nullptr;
     av_log_set_level(AV_LOG_ERROR); // libraries tell of themselves otherwise
     return std::make_unique<VideoWriter>(*kindOf(format), form);
+}
+
+} // namespace
+
+const VideoModule* maquetaVideoModule() {
+    static constexpr VideoModule functions{canVideo, videoWriter};
+    return &functions;
+}
+
+const VideoModule* videoModule() {
+    return maquetaVideoModule();
 }
 
 } // namespace maqueta::views

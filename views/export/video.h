@@ -5,8 +5,15 @@
 
 namespace maqueta::views {
 
-// Null when the libraries, or the encoder that the format needs, are not there.
-std::unique_ptr<FilmWriter> videoWriter(PictureFormat format, const FilmForm& form);
-bool canVideo(PictureFormat format);
+struct VideoModule {
+    // Whether the libraries have the encoder that the format needs.
+    bool (*canWrite)(PictureFormat format);
+    std::unique_ptr<FilmWriter> (*writer)(PictureFormat format, const FilmForm& form);
+};
+
+extern "C" Q_DECL_EXPORT const VideoModule* maquetaVideoModule();
+
+// Null when the libraries are not there.
+const VideoModule* videoModule();
 
 } // namespace maqueta::views

@@ -3,11 +3,7 @@
 
 namespace maqueta::views {
 
-bool canVideo(PictureFormat) {
-    return false;
-}
-
-std::unique_ptr<FilmWriter> videoWriter(PictureFormat, const FilmForm&) {
+const VideoModule* videoModule() {
     return nullptr;
 }
 
