@@ -131,15 +131,45 @@ private:
         return true;
     }
 
+    // The ties to other leaders. Those of leader c begin at starts[c], and their shares add up
+    // to 1.
+    struct Pulls {
+        std::vector<std::pair<std::size_t, double>> shares = {};
+        Indices starts = {0};
+    };
+
+    Pulls pullsOnLeaders() const {
+        Pulls pulls;
+        pulls.starts.reserve(cells_.size() + 1);
+        pulls.shares.reserve(4 * cells_.size());
+        Indices next(cells_.size(), noIndex), first(cells_.size(), noIndex);
+        for (std::size_t c = cells_.size(); c-- > 0;) next[c] = std::exchange(first[leader_[c]], c);
+
+        for (std::size_t c = 0; c < cells_.size(); ++c) {
+            double all = 0;
+            for (std::size_t member = first[c]; member != noIndex; member = next[member])
+                for (const auto* ties : {&cells_[member].up, &cells_[member].down})
+                    for (const Cell::Tie& tie : *ties)
+                        if (leader_[tie.other] != c)
+                            all += pulls.shares
+                                       .emplace_back(leader_[tie.other], 1 / double(ties->size()))
+                                       .second;
+
+            for (std::size_t i = pulls.starts.back(); i < pulls.shares.size(); ++i)
+                pulls.shares[i].second /= all;
+            pulls.starts.push_back(pulls.shares.size());
+        }
+        return pulls;
+    }
+
     // Both pushes keep all rules, and so does their mean.
     void relax(int rounds) {
-        std::vector<Indices> members(cells_.size());
-        for (std::size_t c = 0; c < cells_.size(); ++c) members[leader_[c]].push_back(c);
+        const Pulls pulls = pullsOnLeaders();
         std::vector<double> leftwards;
         for (int round = 0; round <= rounds; ++round) {
             for (std::size_t c = 0; c < cells_.size(); ++c)
-                if (!members[c].empty())
-                    xs_[c] = std::clamp(round == 0 ? xs_[c] : wishOf(members[c]), least_[c],
+                if (leader_[c] == c)
+                    xs_[c] = std::clamp(round == 0 ? xs_[c] : wishOf(c, pulls), least_[c],
                                         std::max(least_[c], most_[c]));
             leftwards = xs_;
             pushLeft(leftwards);
@@ -159,20 +189,16 @@ private:
     }
 
     // What has no line drifts to the left, and a frame draws together.
-    double wishOf(const Indices& members) const {
+    double wishOf(std::size_t c, const Pulls& pulls) const {
         constexpr double drift = 24;
-        const std::size_t c = leader_[members.front()];
         if (cells_[c].kind == Cell::Kind::Side)
             return xs_[c] + (isLeftSide(c) ? drift : -drift) / 4;
-        double sum = 0, weight = 0;
-        for (const std::size_t member : members)
-            for (const auto* ties : {&cells_[member].up, &cells_[member].down})
-                for (const Cell::Tie& tie : *ties)
-                    if (leader_[tie.other] != c) {
-                        sum += xs_[leader_[tie.other]] / double(ties->size());
-                        weight += 1 / double(ties->size());
-                    }
-        return weight > 0 ? sum / weight : xs_[c] - drift;
+        if (pulls.starts[c] == pulls.starts[c + 1]) return xs_[c] - drift;
+
+        double wish = 0;
+        for (std::size_t i = pulls.starts[c]; i < pulls.starts[c + 1]; ++i)
+            wish += xs_[pulls.shares[i].first] * pulls.shares[i].second;
+        return wish;
     }
 
     bool isLeftSide(std::size_t c) const {

@@ -3,6 +3,7 @@
 #include "diagram/layered/cells.h"
 
 #include <memory>
+#include <set>
 #include <utility>
 
 namespace maqueta::diagram::layered {
@@ -70,6 +71,7 @@ public:
              ++start) {
             Attempt first = std::exchange(
                 best_, start == 0 ? clearest_ : attempt(orderOf(cells_, start, effort_)));
+            offered_.clear();
             moveEachCell();
             improve();
             if (first.cost < best_.cost) best_ = std::move(first);
@@ -240,6 +242,8 @@ private:
     void offer(Indices order) {
         constexpr double leastGain = 20;
         if (effort_.isShareSpent()) return;
+        // It would lose again. The steps count all the same, so the effort buys the same drawing.
+        if (!offered_.insert(order).second) return effort_.spend(stepsOfAttempt());
 
         Attempt other = attempt(std::move(order));
         if (std::pair(std::round(other.crossings()), other.cost) <
@@ -322,6 +326,7 @@ private:
     Effort& effort_;
     Cells cells_;
     Attempt best_, clearest_;
+    std::set<Indices> offered_;
     bool polished_ = false;
     std::vector<Layer> layers_;
 };
