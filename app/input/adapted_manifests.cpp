@@ -2,6 +2,7 @@
 
 #include "api/view/manifests.h"
 #include "application/graph_maker.h"
+#include "base/bytes/base64.h"
 #include "base/strings.h"
 #include "dump/read/old_versions.h"
 #include "manifest/folder.h"
@@ -113,6 +114,37 @@ std::map<std::string, base::Json> placeholdersIn(const base::Json& manifest) {
     return filled;
 }
 
+// People often write plain text, or a blank to fill in, where a Secret needs base64.
+std::vector<std::string> unencodedKeysOf(const base::Json& manifest) {
+    std::vector<std::string> keys;
+    if (manifest["kind"] != "Secret") return keys;
+
+    const base::Json& data = api::Located{manifest}.at("data").value;
+    for (const auto& item : data.items())
+        if (data.is_object() && !item.value().is_null() &&
+            (!item.value().is_string() || !base::decodeBase64(item.value().get<std::string>())))
+            keys.push_back(item.key());
+    return keys;
+}
+
+void encodeSecret(manifest::ManifestObject& object, base::Warnings& warnings) {
+    const std::vector<std::string> keys = unencodedKeysOf(object.json);
+    if (keys.empty()) return;
+
+    for (const std::string& key : keys) {
+        base::Json& value = object.json["data"][key];
+        value = base::encodeBase64(value.is_string() ? value.get<std::string>() : value.dump());
+    }
+    object.text.clear();
+    base::warn(
+        warnings,
+        object.errorAt(
+            "/data",
+            {MAQUETA_TEXT("Refusals",
+                          "these values are not in base64, so they are read as plain text: {keys}"),
+             {{"keys", base::joined(keys, ", ")}}}));
+}
+
 void fillPlaceholders(manifest::ManifestObject& object, base::Warnings& warnings) {
     for (const auto& [pointer, value] : placeholdersIn(object.json)) {
         const base::Json written =
@@ -137,6 +169,7 @@ void adaptForDrawing(std::vector<manifest::ManifestObject>& objects, base::Warni
         }
         if (hasOldVersion(object.json) && !convertOldVersion(object, warnings)) continue;
         fillPlaceholders(object, warnings);
+        encodeSecret(object, warnings);
         objects.push_back(std::move(object));
     }
 }
@@ -154,9 +187,23 @@ std::set<std::string> imageNamesIn(std::vector<manifest::ManifestObject> objects
     return names;
 }
 
+std::string namespaceMeantBy(const application::Graph& graph) {
+    for (const application::Problem& problem : graph.problems) {
+        const api::ObjectId& missing = problem.target;
+        if (graph.find(missing)) continue;
+
+        for (const application::Node& node : graph.nodes) {
+            if (node.id.kind != missing.kind || node.id.name != missing.name) continue;
+            if (missing.ns == "default") return node.id.ns;
+            if (node.id.ns == "default" && missing.ns == problem.object.ns) return missing.ns;
+        }
+    }
+    return {};
+}
+
 bool needsAdapting(const manifest::ManifestObject& object) {
     return isSettingOfTool(object.json) || hasOldVersion(object.json) ||
-           !placeholdersIn(object.json).empty();
+           !placeholdersIn(object.json).empty() || !unencodedKeysOf(object.json).empty();
 }
 
 std::shared_ptr<const application::Graph>

@@ -123,6 +123,7 @@ std::vector<std::string> helmTemplate(const InputOptions& options) {
     for (const std::string& value : options.set) words.push_back("--set=" + value);
     for (const std::string& version : options.apiVersions)
         words.push_back("--api-versions=" + version);
+    if (!options.release.empty()) words.push_back(options.release);
     return words;
 }
 

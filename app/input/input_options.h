@@ -20,6 +20,7 @@ struct InputOptions {
     bool searches = false;    // A folder is searched for calls: see folder_search.h.
     std::string variant = {}; // The folder to draw, of several that define the same workloads.
     std::string root = {};    // The named folder. A chart may depend on the others within it.
+    std::string release = {}; // Empty for helm's own "release-name".
     std::vector<std::string> outputs = {}; // The command writes these, so they must not be read.
 };
 

@@ -163,6 +163,14 @@ base::Result<std::string> renderForDrawing(const fs::path& chart, const InputOpt
     const auto keep = [&](const std::string& piece) { said += piece; };
     auto text = renderWithStandIns(chart, chart, options, stop, keep, input);
 
+    // Such charts of one repository would all have one name, which their callers do not use.
+    const bool isNamedByRelease = text && text->contains("\n  name: release-name\n");
+    if (InputOptions named = options; isNamedByRelease && options.root != chart.string()) {
+        named.release = chartName(chart);
+        if (options.release.empty() && api::dns1123LabelErrors(named.release).empty())
+            return renderForDrawing(chart, named, stop, hear, input);
+    }
+
     const platform::TemporaryFolder folder;
     const bool hasStopped = !text && base::contains(text.error().message, "execution error");
     const auto copy = hasStopped && folder.isValid() ? copyAsServed(chart, folder.filePath("copy"))
@@ -269,16 +277,22 @@ base::Result<Objects> readPath(const fs::path& path, const InputOptions& options
 }
 
 // Returns nothing where reading the path as it is gives the better message.
-Objects readForDrawing(const fs::path& path, const InputOptions& options, const ReadPath& read,
-                       ManifestInput& input) {
+base::Result<Objects> readForDrawing(const fs::path& path, const InputOptions& options,
+                                     const ReadPath& read, ManifestInput& input) {
     const auto files = manifest::findManifests(path);
-    if (!files || manifest::folderKind(path) != FolderKind::Plain) return {};
+    if (!files || manifest::folderKind(path) != FolderKind::Plain) return Objects();
 
     const base::Warnings before = input.warnings;
     warnOfLinks(path, input.warnings);
     Objects objects = readRepository(path, *files, options.variant, read, input);
-    if (objects.empty()) input.warnings = before;
-    return objects;
+    if (!objects.empty()) return objects;
+
+    // Only its failure tells why a chart or a kustomization gave nothing.
+    const base::Warnings added(input.warnings.begin() + std::ssize(before), input.warnings.end());
+    input.warnings = before;
+    const bool areAllBuilt =
+        !files->passedOver.empty() && std::ranges::none_of(files->manifests, mayHoldManifests);
+    return areAllBuilt && !added.empty() ? base::Result<Objects>(added.back()) : Objects();
 }
 
 base::Result<Objects> readAdapted(const fs::path& path, const InputOptions& options,
@@ -287,7 +301,15 @@ base::Result<Objects> readAdapted(const fs::path& path, const InputOptions& opti
     const bool isFolder = fs::is_directory(path, ignored);
     base::Result<Objects> objects =
         isFolder && options.adapts ? readForDrawing(path, options, read, input) : Objects();
-    if (objects->empty()) objects = read(path);
+    if (objects && objects->empty()) objects = read(path);
+
+    // The file of a secretGenerator is mostly kept out of the repository.
+    if (options.adapts && isFolder && !objects &&
+        objects.error().message.contains("loading KV pairs"))
+        if (Objects plain = readRepository(path, {.manifests = {}, .passedOver = {path}},
+                                           options.variant, read, input);
+            !plain.empty())
+            objects = std::move(plain);
 
     input.gainsByAdapting |= isFolder || (objects && std::ranges::any_of(*objects, needsAdapting));
     if (objects && options.adapts) adaptForDrawing(*objects, input.warnings);
@@ -324,6 +346,29 @@ std::vector<base::Json*> lackingNamespace(Objects& objects) {
             api::Located{object.json}.text("metadata.namespace").empty())
             found.push_back(&object.json);
     return found;
+}
+
+void giveNamespace(Objects& objects, const InputOptions& options, ManifestInput& input) {
+    const std::vector<base::Json*> lacking = lackingNamespace(objects);
+    input.lacksNamespace = input.lacksNamespace || !lacking.empty();
+
+    const auto hasOwnNamespace = [](const manifest::ManifestObject& object) {
+        const std::string ns = api::idOf(object.json).ns;
+        return !ns.empty() && ns != "default";
+    };
+    std::string target = options.targetNamespace;
+    if (target.empty() && options.adapts && !lacking.empty() &&
+        std::ranges::any_of(objects, hasOwnNamespace))
+        target = namespaceMeantBy(*graphOfObjects(objects));
+    if (target.empty()) return;
+
+    for (base::Json* object : lacking) (*object)["metadata"]["namespace"] = target;
+    if (options.targetNamespace.empty())
+        base::warn(input.warnings,
+                   base::refusal(
+                       {MAQUETA_TEXT("Refusals", "the objects without a namespace are read as part "
+                                                 "of {name}, because they are connected with it"),
+                        {{"name", target}}}));
 }
 
 void searchFolders(const std::vector<fs::path>& paths, const Objects& objects,
@@ -392,10 +437,7 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
             base::refusal({MAQUETA_TEXT(
                 "Refusals", "--values and --set are ignored, because no Helm chart is named")}));
     if (options.skipTests) manifest::leaveOutTests(all, input.warnings);
-    for (base::Json* object : lackingNamespace(all)) {
-        input.lacksNamespace = true;
-        if (!target.empty()) (*object)["metadata"]["namespace"] = target;
-    }
+    giveNamespace(all, options, input);
     return manifest::withoutReplaced(std::move(all), "default", &input.warnings);
 }
 

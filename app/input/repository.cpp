@@ -15,6 +15,20 @@ namespace {
 constexpr std::size_t largestTriedFile = 64 << 20; // bytes
 constexpr std::size_t mostBuiltFolders = 40;
 
+std::set<std::filesystem::path> plainFilesIn(const std::filesystem::path& kustomization) {
+    std::set<std::filesystem::path> files;
+    std::error_code failed;
+    for (std::filesystem::recursive_directory_iterator entry(kustomization, failed), end;
+         !failed && entry != end; entry.increment(failed)) {
+        const std::filesystem::path& file = entry->path();
+        const bool isPlain = !entry->is_symlink(failed) &&
+                             manifest::kindBeginningWith(file) == manifest::FolderKind::Plain;
+        if (isPlain && manifest::endsIn(file, {".yaml", ".yml"}) && mayHoldManifests(file))
+            files.insert(file);
+    }
+    return files;
+}
+
 class RepositoryReader {
 public:
     RepositoryReader(const ReadPath& read, ManifestInput& input) : read_(read), input_(input) {}
@@ -46,6 +60,23 @@ public:
                 build(folders[i]);
             else
                 warn(manifest::mustBeBuilt(manifest::folderKind(folders[i])), folders[i]);
+    }
+
+    // A kustomization may need a file that is kept out of the repository. Where nothing else has a
+    // workload, its plain files are better than no picture.
+    void readUnbuilt() {
+        if (std::ranges::any_of(sources_, hasWorkload)) return;
+
+        for (const std::filesystem::path& folder : unbuilt_) {
+            if (manifest::folderKind(folder) != manifest::FolderKind::Kustomization) continue;
+
+            warn({MAQUETA_TEXT(
+                     "Refusals",
+                     "this kustomization cannot be built, so its files are read as they are")},
+                 folder);
+            for (const std::filesystem::path& file : plainFilesIn(folder))
+                add(file, file.parent_path());
+        }
     }
 
     std::vector<manifest::ManifestObject> choose(const std::filesystem::path& root,
@@ -81,7 +112,9 @@ private:
 
     void add(const std::filesystem::path& path, const std::filesystem::path& folder) {
         auto objects = read_(path);
+        if (!objects && path == folder) unbuilt_.push_back(folder);
         if (!objects) return base::warn(input_.warnings, objects.error());
+
         sources_.push_back({folder, *std::move(objects), path == folder, path});
     }
 
@@ -108,6 +141,7 @@ private:
     const ReadPath& read_;
     ManifestInput& input_;
     std::vector<ManifestSource> sources_;
+    std::vector<std::filesystem::path> unbuilt_;
 };
 
 } // namespace
@@ -124,6 +158,7 @@ std::vector<manifest::ManifestObject> readRepository(const std::filesystem::path
     RepositoryReader reader(read, input);
     reader.readFiles(files.manifests);
     reader.buildFolders(files.passedOver);
+    reader.readUnbuilt();
     return reader.choose(root, wantedVariant);
 }
 

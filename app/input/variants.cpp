@@ -3,6 +3,7 @@
 #include "api/view/manifests.h"
 #include "app/input/adapted_manifests.h"
 #include "app/platform/paths.h"
+#include "application/figure/other_kinds.h"
 #include "application/figure/tiers.h"
 #include "application/graph_maker.h"
 #include "base/strings.h"
@@ -22,6 +23,25 @@ bool isStore(const base::Json& workload) {
     return std::ranges::any_of(graph->nodes, application::isKnownStore);
 }
 
+// Returns that of its first workload, or else of its first object that has one.
+std::string namespaceOf(const ManifestSource& source) {
+    std::string first;
+    for (const manifest::ManifestObject& object : source.objects) {
+        const api::ObjectId id = api::idOf(object.json);
+        if (api::info(id.kind).hasPods()) return id.ns;
+        if (first.empty()) first = id.kind == "Namespace" ? id.name : id.ns;
+    }
+    return first;
+}
+
+// A repository may bring what its cluster needs, such as an ingress controller.
+bool isAddOn(const ManifestSource& source) {
+    return base::isListed(
+        namespaceOf(source),
+        "argocd cert-manager external-secrets flux-system ingress-nginx istio-system kube-system "
+        "kubernetes-dashboard local-path-storage metallb-system");
+}
+
 // The files of a folder, or one of its subfolders with all that is chosen within it.
 struct Candidate {
     Folder folder;
@@ -31,6 +51,7 @@ struct Candidate {
     std::set<std::string> images = {};
     bool isBuilt = false;
     bool isWanted = false;
+
     bool isFragment = false; // It needs a Service that only its variants have.
 
     void add(const ManifestSource& source) {
@@ -40,7 +61,7 @@ struct Candidate {
                 workloads[{id.ns, id.name}] = object.json;
             else if (id.kind == "Service")
                 services[id] = api::Located{object.json}.at("spec.selector").value;
-        images.merge(imageNamesIn(source.objects));
+        images.insert(source.images.begin(), source.images.end());
         isBuilt = isBuilt || source.isBuilt;
     }
 
@@ -61,17 +82,24 @@ struct Candidate {
     }
 
     bool hasPodsFor(const std::pair<const api::ObjectId, base::Json>& service) const {
-        const base::Json& selector = service.second;
-        return selector.is_object() && !selector.empty() &&
-               std::ranges::any_of(workloads, [&](const auto& workload) {
-                   const base::Json& labels =
-                       api::templateOf(workload.second).at("metadata.labels").value;
-                   return workload.first.first == service.first.ns &&
-                          std::ranges::all_of(selector.items(), [&](const auto& wanted) {
-                              return labels.contains(wanted.key()) &&
-                                     labels[wanted.key()] == wanted.value();
-                          });
-               });
+        const application::Labels selector = application::labelsAt({service.second});
+        return !selector.empty() && std::ranges::any_of(workloads, [&](const auto& workload) {
+            const api::Located labels = api::templateOf(workload.second).at("metadata.labels");
+            return workload.first.first == service.first.ns &&
+                   std::ranges::includes(application::labelsAt(labels), selector);
+        });
+    }
+
+    // Environments have the same workloads in namespaces of their own.
+    bool sharesMostNamesWith(const Candidate& other) const {
+        const auto common = std::ranges::count_if(workloads, [&](const auto& own) {
+            const auto isNamesake = [&](const auto& its) {
+                return its.first.first != own.first.first && its.first.second == own.first.second;
+            };
+            return std::ranges::any_of(other.workloads, isNamesake) && !isStore(own.second);
+        });
+        return common > 1 &&
+               2 * common >= std::min(std::ssize(workloads), std::ssize(other.workloads));
     }
 
     // Applied together, one of its Services would lead to the pods of both.
@@ -83,6 +111,12 @@ struct Candidate {
         });
     }
 
+    // A base often leaves its databases to an overlay.
+    bool hasStore() const {
+        return std::ranges::any_of(workloads,
+                                   [](const auto& workload) { return isStore(workload.second); });
+    }
+
     bool isEnvironment() const {
         return !workloads.empty() &&
                base::isListed(folder.filename().string(),
@@ -90,8 +124,9 @@ struct Candidate {
     }
 
     bool isVariantOf(const Candidate& other) const {
-        return workloadsInCommonWith(other) > 0 || (isEnvironment() && other.isEnvironment()) ||
-               takesPodsOf(other) || other.takesPodsOf(*this);
+        return workloadsInCommonWith(other) > 0 || sharesMostNamesWith(other) ||
+               (isEnvironment() && other.isEnvironment()) || takesPodsOf(other) ||
+               other.takesPodsOf(*this);
     }
 
     // A variant may put another workload behind a Service. A chart or an overlay gives the same
@@ -212,6 +247,28 @@ std::vector<const Candidate*> otherApplicationsAmong(std::vector<const Candidate
     return others;
 }
 
+// Each add-on counts as another application, by the name of its namespace.
+Variants leaveOutAddOns(const Folder& root, const std::string& wanted,
+                        std::vector<const ManifestSource*>& sources) {
+    Variants choice{.chosen = root, .others = {}, .areApplications = true};
+    const auto isOwn = [](const ManifestSource* each) {
+        return hasWorkload(*each) && !isAddOn(*each);
+    };
+    if (std::ranges::none_of(sources, isOwn)) return choice;
+
+    for (const ManifestSource* source : sources)
+        if (isAddOn(*source) && hasWorkload(*source))
+            choice.others.push_back(root / namespaceOf(*source));
+
+    const bool isWanted = base::isAmong(root / wanted, choice.others);
+    if (isWanted) choice = {.chosen = root / wanted, .others = {root}, .areApplications = true};
+    std::erase_if(sources, [&](const ManifestSource* source) {
+        return isWanted ? namespaceOf(*source) != wanted
+                        : base::isAmong(root / namespaceOf(*source), choice.others);
+    });
+    return choice;
+}
+
 class VariantChooser {
 public:
     explicit VariantChooser(std::string wanted) : wanted_(std::move(wanted)) {}
@@ -249,26 +306,49 @@ public:
 private:
     std::vector<Candidate> candidatesIn(const Folder& folder,
                                         const std::vector<const ManifestSource*>& sources) {
-        std::vector<Candidate> files;
+        std::vector<const ManifestSource*> files;
         std::map<Folder, std::vector<const ManifestSource*>> bySubfolder;
         for (const ManifestSource* source : sources)
             if (const Folder below = source->folder.lexically_relative(folder);
                 below.empty() || below == ".")
-                files
-                    .emplace_back(Candidate{.folder = source->path,
-                                            .isWanted = lastNameOf(source->path) == wanted_})
-                    .add(*source);
+                files.push_back(source);
             else
                 bySubfolder[folder / *below.begin()].push_back(source);
 
-        std::vector<Candidate> candidates{chooseAmongFiles(folder, std::move(files))};
+        std::vector<Candidate> candidates;
+        for (const auto& [group, inside] : byNamespace(folder, files))
+            candidates.push_back(chooseAmongFiles(group, inside));
         for (const auto& [subfolder, inside] : bySubfolder)
             candidates.push_back(chooseIn(subfolder, inside));
         return candidates;
     }
 
+    // Files for several namespaces count as subfolders of those names.
+    static std::map<Folder, std::vector<const ManifestSource*>>
+    byNamespace(const Folder& folder, const std::vector<const ManifestSource*>& files) {
+        std::set<std::string> namespaces;
+        for (const ManifestSource* file : files)
+            if (hasWorkload(*file)) namespaces.insert(namespaceOf(*file));
+        if (namespaces.size() < 2) namespaces.clear();
+        namespaces.erase("default");
+
+        std::map<Folder, std::vector<const ManifestSource*>> groups{{folder, {}}};
+        for (const ManifestSource* file : files) {
+            const std::string ns = namespaceOf(*file);
+            groups[namespaces.contains(ns) ? folder / ns : folder].push_back(file);
+        }
+        return groups;
+    }
+
     // A file that repeats one workload may well be a correction, and is applied with the others.
-    Candidate chooseAmongFiles(const Folder& folder, std::vector<Candidate> files) {
+    Candidate chooseAmongFiles(const Folder& folder,
+                               const std::vector<const ManifestSource*>& sources) {
+        std::vector<Candidate> files;
+        for (const ManifestSource* source : sources)
+            files
+                .emplace_back(Candidate{.folder = source->path,
+                                        .isWanted = lastNameOf(source->path) == wanted_})
+                .add(*source);
         std::ranges::stable_sort(files, std::greater(), [](const Candidate& each) {
             return std::pair(each.isWanted, each.workloads.size());
         });
@@ -300,8 +380,8 @@ private:
         std::ranges::stable_sort(candidates, std::greater(), [&](const Candidate& each) {
             const std::size_t size = each.workloads.size();
             return std::tuple(each.isWanted, 2 * size >= most, !each.isFragment, !each.isBuilt,
-                              each.folder == parent, each.folder.filename() == "base", size,
-                              each.scalingWorkloads());
+                              each.folder == parent, each.isBuilt && each.hasStore(),
+                              each.folder.filename() == "base", size, each.scalingWorkloads());
         });
     }
 
@@ -339,6 +419,12 @@ private:
 
 } // namespace
 
+bool hasWorkload(const ManifestSource& source) {
+    return std::ranges::any_of(source.objects, [](const manifest::ManifestObject& object) {
+        return api::info(api::idOf(object.json).kind).hasPods();
+    });
+}
+
 std::string lastNameOf(const std::filesystem::path& path) {
     const Folder whole = Folder(platform::wholePath(path.string())).lexically_normal();
     return base::validUtf8(
@@ -348,8 +434,11 @@ std::string lastNameOf(const std::filesystem::path& path) {
 std::vector<Variants> chooseVariants(const Folder& root, const std::string& wanted,
                                      std::vector<ManifestSource>& sources) {
     std::vector<const ManifestSource*> all;
-    all.reserve(sources.size());
-    for (const ManifestSource& source : sources) all.push_back(&source);
+    for (ManifestSource& source : sources) {
+        source.images = imageNamesIn(source.objects);
+        all.push_back(&source);
+    }
+    const Variants addOns = leaveOutAddOns(root, wanted, all);
 
     VariantChooser chooser(wanted.empty() ? wanted : lastNameOf(wanted));
     const Candidate chosen = chooser.chooseIn(root, all);
@@ -366,6 +455,7 @@ std::vector<Variants> chooseVariants(const Folder& root, const std::string& want
 
     // The choice among the files of a folder that is left out is of no interest.
     std::vector<Variants> choices = chooser.choices();
+    if (!addOns.others.empty()) choices.push_back(addOns);
     std::erase_if(choices, [&](const Variants& choice) {
         return base::isAmong(choice.chosen, droppedFiles);
     });

@@ -5,6 +5,7 @@
 #include "manifest/manifest.h"
 
 #include <filesystem>
+#include <set>
 #include <vector>
 
 namespace maqueta::app {
@@ -13,8 +14,11 @@ struct ManifestSource {
     std::filesystem::path folder; // That of a file, or the one that was built.
     std::vector<manifest::ManifestObject> objects;
     bool isBuilt = false;
-    std::filesystem::path path; // The file, or the folder that was built.
+    std::filesystem::path path;        // The file, or the folder that was built.
+    std::set<std::string> images = {}; // Their names. chooseVariants() fills them in.
 };
+
+bool hasWorkload(const ManifestSource& source);
 
 // Folders side by side that define the same workload, or put different ones behind one Service. Or
 // files side by side that define two of the same workloads.
@@ -26,8 +30,8 @@ struct Variants {
 
 // Removes the sources of the variants that are not chosen, and returns each such choice. A folder
 // whose name is `wanted` is chosen first. Then come whole ones, plain files, those above
-// subfolders, a base, and the most workloads. Of several large applications that never call one
-// another, only one stays.
+// subfolders, built ones with a store, a base, and the most workloads. Of several large
+// applications that never call one another, only one stays. The add-ons of a cluster go.
 std::vector<Variants> chooseVariants(const std::filesystem::path& root, const std::string& wanted,
                                      std::vector<ManifestSource>& sources);
 

@@ -42,7 +42,19 @@ Needs needsOf(const std::vector<manifest::ManifestObject>& objects) {
     return needs;
 }
 
-base::Json emptyObjectOf(const api::ObjectId& id, const std::set<std::string>& keys) {
+// The model knows what these two make: a disk for one node, and a share for many.
+std::string provisionerFor(const std::vector<manifest::ManifestObject>& objects) {
+    const bool needsShare =
+        std::ranges::any_of(objects, [](const manifest::ManifestObject& object) {
+            return std::ranges::any_of(
+                api::Located{object.json}.all("spec.accessModes"),
+                [](const api::Located& mode) { return mode.text() == "ReadWriteMany"; });
+        });
+    return needsShare ? "efs.csi.aws.com" : "ebs.csi.aws.com";
+}
+
+base::Json emptyObjectOf(const api::ObjectId& id, const std::set<std::string>& keys,
+                         const std::string& provisioner) {
     base::Json json{{"apiVersion", "v1"}, {"kind", id.kind}, {"metadata", {{"name", id.name}}}};
     if (!id.ns.empty()) json["metadata"]["namespace"] = id.ns;
     for (const std::string& key : keys)
@@ -50,12 +62,32 @@ base::Json emptyObjectOf(const api::ObjectId& id, const std::set<std::string>& k
 
     if (id.kind == "StorageClass")
         json.update({{"apiVersion", "storage.k8s.io/v1"},
-                     {"provisioner", "disk.maqueta.dev"},
+                     {"provisioner", provisioner},
                      {"volumeBindingMode", "WaitForFirstConsumer"}});
     if (id.kind == "PersistentVolumeClaim")
         json["spec"] = {{"accessModes", {"ReadWriteOnce"}},
                         {"resources", {{"requests", {{"storage", "1Gi"}}}}}};
     return json;
+}
+
+// The model's own class has local disks, which would tie each store to the lost worker. A cloud's
+// default class does not.
+void addAttachableDisks(std::vector<manifest::ManifestObject>& objects) {
+    const auto decidesItself = [](const manifest::ManifestObject& object) {
+        const bool isWritten = !object.file.empty();
+        return object.isExample || (isWritten && api::idOf(object.json).kind == "StorageClass");
+    };
+    const auto hasClaim = [](const manifest::ManifestObject& object) {
+        return api::idOf(object.json).kind == "PersistentVolumeClaim" ||
+               !api::Located{object.json}.all("spec.volumeClaimTemplates").empty();
+    };
+    if (std::ranges::any_of(objects, decidesItself) || std::ranges::none_of(objects, hasClaim))
+        return;
+
+    base::Json disks = emptyObjectOf({.kind = "StorageClass", .name = "attachable-disk"}, {},
+                                     provisionerFor(objects));
+    disks["metadata"]["annotations"]["storageclass.kubernetes.io/is-default-class"] = "true";
+    objects.emplace(objects.begin())->json = std::move(disks);
 }
 
 // An image that cannot be pulled is a mistake in the manifests, and stays one.
@@ -81,8 +113,11 @@ std::set<std::string> failingImagesIn(const cluster::World& world) {
 } // namespace
 
 std::vector<std::string> assumeWhatIsLacking(HeadlessPlan& plan) {
+
+    const std::string provisioner = provisionerFor(plan.toDraw);
     for (const auto& [id, keys] : needsOf(plan.toDraw))
-        plan.toDraw.emplace(plan.toDraw.begin())->json = emptyObjectOf(id, keys);
+        plan.toDraw.emplace(plan.toDraw.begin())->json = emptyObjectOf(id, keys, provisioner);
+    addAttachableDisks(plan.toDraw);
 
     HeadlessPlan trial;
     trial.document = plan.document;

@@ -89,14 +89,8 @@ std::vector<cluster::MachineSpec> workersFor(const cluster::Picture& picture) {
     return specs;
 }
 
-// Manifests that are made for `kubectl apply -n` often name the namespace only in some objects.
-// Returns the one that objects of the default namespace refer to, or else the only other one.
+// Returns the only namespace that has workloads beside the default one.
 std::optional<std::string> namespaceMeant(const application::Graph& graph) {
-    for (const application::Problem& problem : graph.problems)
-        for (const application::Node& node : graph.nodes)
-            if (problem.target.ns == "default" && !graph.find(problem.target) &&
-                node.id.kind == problem.target.kind && node.id.name == problem.target.name)
-                return node.id.ns;
     std::set<std::string> names;
     for (const application::Node& node : graph.nodes)
         if (node.as<application::Workload>()) names.insert(node.id.ns);

@@ -47,8 +47,8 @@ Draws a cluster at one moment of its run, or the application that its manifests 
                   --apply or --script stays at its saved time)
   --lose NAME     then cut the power of this machine. --lose worker takes the worker with the most
                   pods. An animation tells the whole story, and a picture shows one minute later
-  --variant NAME  of several folders below --apply that define the same workloads, or that hold
-                  different applications, take this one
+  --variant NAME  of several folders, files or namespaces below --apply that define the same
+                  workloads, or that hold different applications, take this one
   --no-search     do not search the files in the folders of --apply for calls
   --to OUT        the file to write. Its extension selects the format:
                     .svg        vector graphics
@@ -74,7 +74,8 @@ Appearance (--subject and --only also apply to the text formats, except .yaml):
                   lacks a named machine, the control-plane view is used
   --view X,Y,W,H  draw only this rectangle, measured in pixels at 100 %
   --size WxH      the size in pixels (default: 1600x1000, or 960x600 for an animation; with --only
-                  or --view, the size of that part at 100 %)
+                  or --view, the size of that part at 100 %; a GIF of the application is as high
+                  as its figure needs)
   --scale N       multiply the width and height of a bitmap by N, 1 to 4 (default: 1)
   --transparent   omit the background
   --no-legend     omit the legend of messages and symbols
@@ -200,9 +201,12 @@ int writeExport(const views::ExportSource& source, ExportWish& wish, Player* pla
     if (const base::Status there = checkWish(source.frame, wish); !there)
         return complain(there.error(), workFailed);
     if (wish.options.figure) wish.options.figure->boards = std::make_shared<diagram::BoardCache>();
-    views::fixLiveFigure(source.frame, wish.options);
+    views::fixLiveFigure(source.frame, wish.options, wish.format);
     if (wish.options.liveFigure && wish.film.title.isEmpty())
-        wish.film.title = views::figureTitle(source.frame, *wish.options.liveFigure);
+        wish.film.title =
+            views::figureTitle(views::liveFigureFrame(source.frame, *wish.options.liveFigure,
+                                                      views::LiveRoom::Document),
+                               *wish.options.liveFigure);
 
     const views::ExportOutcome outcome =
         wish.plays() ? exportPlayed(*player, source, wish)

@@ -126,6 +126,20 @@ base::Status runForLength(sim::Duration length, ExportRun& run, HeadlessPlan& pl
     return {};
 }
 
+// Nobody will see the cluster, which only tells whether the pods get ready.
+bool isOnlyTriedOut(const HeadlessPlan& plan, const ExportWish& wish) {
+    return wish.options.embedding != views::Embedding::Always &&
+           std::ranges::none_of(plan.toDraw, &manifest::ManifestObject::isExample);
+}
+
+// The others would double the time of the run.
+void keepOneControlPlane(cluster::Topology& topology) {
+    bool hasOne = false;
+    std::erase_if(topology.machines, [&](const cluster::MachineSpec& machine) {
+        return machine.role == cluster::Role::ControlPlane && std::exchange(hasOne, true);
+    });
+}
+
 std::string busiestWorkerOf(const cluster::Picture& now) {
     const auto busiest =
         std::ranges::max_element(now.machines, {}, [&](const cluster::MachinePicture& machine) {
@@ -171,8 +185,11 @@ base::Result<ExportRun> runForExport(HeadlessPlan& plan, ExportWish& wish,
                          (wish.options.subject == cluster::Subject::Application || wish.lose);
     if (settles && wish.lose) tellOfAssumed(assumeWhatIsLacking(plan));
 
+    const bool isDesign = settles && wish.options.isPaperBoard() && !wish.lose;
+    if (isDesign && isOnlyTriedOut(plan, wish)) keepOneControlPlane(plan.document.topology);
+
     ExportRun run{beginHistory(plan).value()};
-    run.isDesign = settles && wish.options.isPaperBoard() && !wish.lose;
+    run.isDesign = isDesign;
     run.isAsWritten = run.isDesign && !wish.options.figure->state;
 
     if (const base::Status reviewed = reviewForExport(plan, run, wish); !reviewed)

@@ -84,6 +84,19 @@ std::vector<double> pacedTimes(Player& player, const FilmOptions& film, double b
     return times;
 }
 
+// What the model thinks of the manifests is no part of the application's story.
+views::Caption openingOf(const FilmOptions& film, const views::Frame& frame) {
+    const auto workers =
+        std::ranges::count_if(frame.picture->machines, [](const cluster::MachinePicture& machine) {
+            return machine.on && machine.spec.servesPods();
+        });
+    return {.bold = film.title.isEmpty() ? ExportText::tr("Application") : film.title,
+            .rest =
+                workers == 1
+                    ? ExportText::tr("It runs on one worker of a simulated cluster.")
+                    : ExportText::tr("It runs on %1 workers of a simulated cluster.").arg(workers)};
+}
+
 double movieTimeAt(const std::vector<double>& times, double filmMs) {
     const double place = std::max(0.0, filmMs / paceMs);
     const auto before = std::size_t(place);
@@ -207,6 +220,9 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
         const double movie = movieTimeAt(times, i * frameMs - hold);
         player.scrub(std::min(movie, end));
         views::Frame frame = player.moment()->frame;
+        const bool isBeforeAction = !frame.story || frame.story->isSetUp;
+        if (film.wholeStory && options.liveBoard && isBeforeAction)
+            frame.caption = openingOf(film, frame);
         frame.settled = movie > end;
         frame.isOfVideo = format != views::PictureFormat::Gif;
         if (options.size.isEmpty()) options.size = views::sizeOf(frame, options);

@@ -21,7 +21,7 @@ struct FilmOptions {
 
     double seconds = 8;
     int framesPerSecond = 10;
-    QString title = {};          // Only a web page has one.
+    QString title = {};          // Of a web page, or of the application in a story.
     bool fromLastAction = false; // Otherwise only an action at the cursor is seen from before.
     // It runs from before the last action to its conclusion, and hurries if that takes over
     // `longest`.

@@ -195,6 +195,9 @@ struct Edge {
     std::string label = {}; // From a side file.
     std::string file = {};  // Where a search has found the call,
     std::size_t line = 0;   // counted from 1.
+    // The ConfigMap or Secret of a guess, which other workloads take whole too, and the key in it.
+    ObjectId sharedSource = {};
+    std::string sharedKey = {};
 };
 
 // A call that only figures show, because its address or its target is in no manifest.
@@ -239,6 +242,7 @@ struct Problem {
     std::optional<Remedy> remedy = {};
     // False when something outside the manifests may mend it: an operator, a hook, another file.
     bool certain = true;
+    bool guessed = false; // The object may never read the setting that has the address.
 
     bool stopsPods() const {
         return kind == Kind::Data || kind == Kind::Claim || kind == Kind::Quota;

@@ -1038,10 +1038,6 @@
         <translation>llama a este puerto</translation>
     </message>
     <message>
-        <source>guessed</source>
-        <translation>supuesta</translation>
-    </message>
-    <message>
         <source>fails</source>
         <translation>falla</translation>
     </message>
@@ -1516,6 +1512,10 @@
     <message>
         <source>no zone</source>
         <translation>sin zona</translation>
+    </message>
+    <message>
+        <source>hosts in {domain}</source>
+        <translation>hosts de {domain}</translation>
     </message>
 </context>
 <context>
@@ -4840,6 +4840,14 @@
     <message>
         <source>there is no application to draw</source>
         <translation>no hay ninguna aplicación que dibujar</translation>
+    </message>
+    <message>
+        <source>It runs on one worker of a simulated cluster.</source>
+        <translation>Se ejecuta en un worker de un clúster simulado.</translation>
+    </message>
+    <message>
+        <source>It runs on %1 workers of a simulated cluster.</source>
+        <translation>Se ejecuta en %1 workers de un clúster simulado.</translation>
     </message>
 </context>
 <context>
@@ -13642,6 +13650,18 @@
     <message>
         <source>this chart requires values, which are read as “unknown”. Give them with --values or --set</source>
         <translation>este chart exige valores, que se leen como «unknown». Indícalos con --values o --set</translation>
+    </message>
+    <message>
+        <source>these values are not in base64, so they are read as plain text: {keys}</source>
+        <translation>estos valores no están en base64, así que se leen como texto plano: {keys}</translation>
+    </message>
+    <message>
+        <source>the objects without a namespace are read as part of {name}, because they are connected with it</source>
+        <translation>los objetos sin namespace se leen como parte de {name}, porque están conectados con él</translation>
+    </message>
+    <message>
+        <source>this kustomization cannot be built, so its files are read as they are</source>
+        <translation>esta kustomization no se puede construir, así que sus archivos se leen tal cual</translation>
     </message>
 </context>
 <context>
@@ -22985,6 +23005,10 @@
     <message>
         <source>imagePullPolicy Always ignores the image on its node</source>
         <translation>imagePullPolicy Always ignora la imagen de su nodo</translation>
+    </message>
+    <message>
+        <source>its disk is still attached to another node</source>
+        <translation>su disco sigue conectado a otro nodo</translation>
     </message>
 </context>
 <context>

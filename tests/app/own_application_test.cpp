@@ -47,7 +47,7 @@ class OwnApplicationTest : public maqueta::tests::ProgramTest {
             const auto nameOf = [&](const char* end) {
                 return QString::fromStdString(edge[end].get<std::string>()).section('/', -1);
             };
-            if (edge["type"] != "calls") continue;
+            if (edge["type"] != "calls" && edge["type"] != "may-call") continue;
 
             calls << nameOf("from") + '>' + nameOf("to") + (edge.contains("guessed") ? "?" : "");
             if (edge.contains("file"))
@@ -177,6 +177,128 @@ private Q_SLOTS:
         QCOMPARE(callsIn("pub.json"), "bar>db? cook>bar?@secret.example:4");
     }
 
+    void aVariableTellsOfAStoreWhoseAddressIsSecret() {
+        const auto secret = [](const QByteArray& name) {
+            return "env: [{name: " + name + ", valueFrom: {secretKeyRef: {name: own, key: k}}}],";
+        };
+        write("mill.yaml", workload("grain", "postgres:17") + workload("bags", "redis:7") +
+                               workload("ant", {}, secret("DATABASE_URL")) +
+                               workload("bee", {}, secret("REDIS_HOST")) +
+                               workload("cow", {}, secret("MONGO_URI")) +
+                               workload("dog", {}, secret("DB_ADAPTER_URL")) +
+                               workload("eel", {}, variable("DATABASE_URL", "sqlite:///own.db")));
+
+        draw("--apply mill.yaml --no-state --to mill.json");
+        QCOMPARE(callsIn("mill.json"), "ant>grain? bee>bags? cow>MONGO_URI?");
+    }
+
+    void anAddressForBrowsersIsNoCallUnlessAProxyHasIt() {
+        const QByteArray knows =
+            "ports: [{containerPort: 80}]," + variable("FRONTEND_URL", "http://pages:80");
+        write("links.yaml", workload("pages") + workload("orders", {}, knows) +
+                                workload("edge-proxy", {}, knows));
+
+        draw("--apply links.yaml --no-state --to links.json");
+        QCOMPARE(callsIn("links.json"), "edge-proxy>pages");
+    }
+
+    void sourcesMayUseTheNamesOfADevelopersComputer() {
+        writeIn("fair/all.yaml", workload("tickets-svc") + workload("stalls") +
+                                     workload("ui", {}, "ports: [{containerPort: 3000}],") +
+                                     workload("rides", {}, "ports: [{containerPort: 7001}],"));
+        writeIn("fair/town-fair-stalls/app.ini",
+                "sell = http://tickets:8080\ncors = http://localhost:3000\n");
+        writeIn("fair/ui/api.js", "fetch('http://localhost:7001/all')\n");
+
+        draw("--apply fair --no-state --to fair.json");
+        QCOMPARE(callsIn("fair.json"),
+                 "stalls>tickets-svc?@town-fair-stalls/app.ini:1 ui>rides?@ui/api.js:1");
+    }
+
+    void environmentsAndAddOnsInOneFolderAreLeftOut() {
+        const auto within = [](const QByteArray& ns, QByteArray objects) {
+            return objects.replace("metadata: {name:", "metadata: {namespace: " + ns + ", name:");
+        };
+        writeIn("park/live.yaml", within("live", workload("ant")));
+        writeIn("park/live-more.yaml", within("live", workload("bee") + workload("cow")));
+        writeIn("park/trial.yaml", within("trial", workload("ant") + workload("bee")));
+        writeIn("park/ingress.yaml", within("ingress-nginx", workload("controller")));
+
+        const QString said = draw("--apply park --no-state --to p.json").errors;
+        QVERIFY2(said.contains("left out: trial") && said.contains("left out: ingress-nginx"),
+                 qPrintable(said));
+        QVERIFY(read("p.json").contains("live/cow") && !read("p.json").contains("trial/") &&
+                !read("p.json").contains("controller"));
+        draw("--apply park --variant ingress-nginx --no-state --to p.json");
+        QVERIFY(read("p.json").contains("controller") && !read("p.json").contains("live/"));
+    }
+
+    void objectsWithoutANamespaceJoinTheOneThatCallsThem() {
+        write("half.yaml", workload("ant") + workload("bee", {}, variable("A", "http://ant"))
+                                                 .replace("metadata: {name:",
+                                                          "metadata: {namespace: hive, name:"));
+
+        QVERIFY(draw("--apply half.yaml --no-state --to h.json").errors.contains("part of hive"));
+        QCOMPARE(callsIn("h.json"), "bee>ant");
+    }
+
+    void aSecretInPlainTextIsTakenAndNotPrinted() {
+        write("plain.yaml", workload("ant", {}, "envFrom: [{secretRef: {name: own}}],") +
+                                "---\n{apiVersion: v1, kind: Secret, metadata: {name: own}, data: "
+                                "{WORD: <okapi>}}");
+
+        const Ending drawn = draw("--apply plain.yaml --to plain.svg");
+        QVERIFY2(drawn.status == 0 && drawn.errors.contains("plain text: WORD"),
+                 qPrintable(drawn.errors));
+        QVERIFY(!drawn.errors.contains("okapi") && !drawn.errors.contains("do not get ready"));
+    }
+
+    void openServicesBehindAnotherGetNoEntryOfTheirOwn() {
+        const QByteArray asks = "env: [{name: A, value: 'http://ant http://bee http://cow'}],";
+        QByteArray all =
+            workload("gate", {}, asks) + workload("ant") + workload("bee") + workload("cow");
+        write("open.yaml",
+              all.replace("ports: [{port: 80}]", "ports: [{port: 80}], type: LoadBalancer"));
+
+        draw("--apply open.yaml --no-state --to open.mmd");
+        QCOMPARE(read("open.mmd").count("-->"), 5); // Visitors, their entry, and three calls.
+    }
+
+    void aMissingClaimGetsADiskThatTheLostWorkerHolds() {
+        write("kept.yaml",
+              workload("db", "redis:7", {},
+                       "volumes: [{name: v, persistentVolumeClaim: {claimName: hay}}],"));
+
+        QCOMPARE(draw("--apply kept.yaml --lose worker --to k.html").status, 0);
+        QVERIFY(read("k.html").contains("its disk is still attached to another node"));
+    }
+
+    void chartsThatAreNamedByTheirReleaseKeepApart() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        for (const QByteArray name : {"ant", "bee"}) {
+            writeIn("hill/" + name + "/Chart.yaml",
+                    "{apiVersion: v2, name: " + name + ", version: 1.0.0}");
+            writeIn("hill/" + name + "/templates/pod.yaml",
+                    "apiVersion: v1\nkind: Pod\nmetadata:\n  name: {{ .Release.Name }}\nspec: "
+                    "{containers: [{name: c, image: " +
+                        name + "}]}\n");
+        }
+
+        draw("--apply hill --no-state --to hill.json");
+        QVERIFY(read("hill.json").contains("default/ant") &&
+                read("hill.json").contains("default/bee"));
+    }
+
+    void aKustomizationWithoutItsSecretFileIsReadAsItIs() {
+        if (QStandardPaths::findExecutable("kubectl").isEmpty()) QSKIP("there is no kubectl");
+        writeIn("shed/all.yaml", workload("ant"));
+        writeIn("shed/kustomization.yaml",
+                "{resources: [all.yaml], secretGenerator: [{name: own, envs: [own.env]}]}");
+
+        QVERIFY(draw("--apply shed --no-state --to s.json").errors.contains("read as they are"));
+        QVERIFY(read("s.json").contains("default/ant"));
+    }
+
     void aChartIsDrawnWithoutItsRequiredValues() {
         if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
         for (const QByteArray name : {"ant", "bee"}) {
@@ -204,7 +326,8 @@ private Q_SLOTS:
 
         draw("--apply doors.yaml --no-state --to doors.svg");
         QCOMPARE(read("doors.svg").count(">Ingress<"), 1);
-        QVERIFY(read("doors.svg").contains("….farm") && !read("doors.svg").contains("dog.farm"));
+        QVERIFY(read("doors.svg").contains("hosts in farm") &&
+                !read("doors.svg").contains("dog.farm"));
     }
 
     void aSplitFigureBeginsWithItsGroups() {

@@ -41,6 +41,23 @@ cluster::Subject subjectThatDraws(const Frame& frame, const PictureOptions& opti
     return std::ranges::any_of(options.only, isLacking) ? ControlPlane : options.subject;
 }
 
+// A figure has shorter names for its workloads, or those that a person has given them.
+Caption withNamesOf(const diagram::Board& figure, Caption caption) {
+    for (const diagram::Element& box : figure.elements) {
+        const bool isRenamed = !box.pods.empty() && !box.folded && box.name != box.id.name;
+        if (!isRenamed) continue;
+
+        const QRegularExpression name(
+            "(?<![\\w-])" + QRegularExpression::escape(toQString(box.id.name)) + "(?![\\w-])");
+        const QString shown = toQString(box.name).replace('\\', '/');
+        const QString actor = caption.bold.mid(caption.actorAt, caption.actorLength);
+        caption.bold.replace(name, shown);
+        caption.rest.replace(name, shown);
+        caption.actorAt = std::max<qsizetype>(0, caption.bold.indexOf(actor));
+    }
+    return caption;
+}
+
 class ScreenSheet final : public Sheet {
 public:
     ScreenSheet(const Frame& frame, const PictureOptions& options)
@@ -48,6 +65,7 @@ public:
         if (!frame.picture) return;
         frame_.layout =
             std::make_shared<const diagram::LayoutOptions>(screenLayout(frame, options));
+        if (options.liveBoard) frame_.caption = withNamesOf(*options.liveBoard, frame.caption);
         if (options.presented) scene_.leaveRoomForButtons();
         if (options.liveBoard) scene_.leaveNoRoomForControls();
         scene_.takeChoices(options.choices);

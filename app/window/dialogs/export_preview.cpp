@@ -97,7 +97,7 @@ void ExportPreview::attempt() {
     const auto withoutWorker = qScopeGuard([this] { boards_->worker = nullptr; });
 
     overview_->hide();
-    if (!options.liveBoard) views::fixLiveFigure(frame, request_.options);
+    if (!options.liveBoard) views::fixLiveFigure(frame, request_.options, request_.format);
     remark_ = views::leftOutText(frame, options, request_.format);
     if (!awaitsBoard_) isData() ? showText() : showPicture();
 

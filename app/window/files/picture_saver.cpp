@@ -277,7 +277,7 @@ void PictureSaver::write(const views::ExportSource& source, const ExportDialog& 
             views::ExportText::tr("%1 is not written: %2").arg(views::shownPath(path), why));
 
     progress.layOutFor(options);
-    views::fixLiveFigure(source.frame, options);
+    views::fixLiveFigure(source.frame, options, typed->format);
     views::ExportOutcome outcome;
     if (progress.wasCancelled()) {
         outcome = {views::ExportOutcome::Kind::Cancelled};
@@ -364,7 +364,7 @@ void PictureSaver::copyOf(const views::ExportSource& source) {
 void PictureSaver::putOnClipboard(const views::Frame& frame, views::PictureOptions options) {
     ExportProgress progress(tr("Arranging the diagram…"), jobs_, workspace_.window);
     progress.layOutFor(options);
-    views::fixLiveFigure(frame, options);
+    views::fixLiveFigure(frame, options, views::PictureFormat::Png);
     views::Sheets sheets(frame, options);
     if (progress.wasCancelled()) return;
 

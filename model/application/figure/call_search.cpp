@@ -14,23 +14,6 @@ bool isHostLetter(char c) {
     return base::isLetter(c) || base::isDigit(c) || c == '-' || c == '.' || c == '_';
 }
 
-// "Order.API" and "order-api" give "orderapi".
-std::string lettersOfName(std::string_view name) {
-    std::string letters = base::lowerCase(name);
-    std::erase_if(letters, [](char c) { return !base::isLetter(c) && !base::isDigit(c); });
-    return letters;
-}
-
-// Both give "order".
-std::string stemOfName(std::string_view name) {
-    std::string stem = lettersOfName(name);
-    for (const std::string_view end : {"v1", "deployment", "deploy", "depl", "app", "microservice",
-                                       "service", "svc", "srv", "server", "api", "s"})
-        if (stem.size() > end.size() + 1 && stem.ends_with(end))
-            stem.erase(stem.size() - end.size());
-    return stem;
-}
-
 bool isWrittenAsAddress(std::string_view before, std::string_view after) {
     const bool hasScheme =
         before.ends_with("://") || (before.ends_with('@') && base::contains(before, "://"));
@@ -58,10 +41,31 @@ bool isGivenAsHost(std::string_view before, std::string_view after) {
         (after.empty() || after.starts_with('}') || (after.starts_with(';') && after.size() > 1));
     const auto isNear = [&](std::string_view word) { return base::contains(before, word); };
     return (isQuoted || endsSetting) &&
-           std::ranges::any_of(
-               base::wordsOf(
-                   "addr broker client( connect dial endpoint host server source upstream uri url"),
-               isNear);
+           std::ranges::any_of(base::wordsOf("addr broker client( connect dial endpoint host "
+                                             "server datasource upstream uri url"),
+                               isNear);
+}
+
+// DB_URL is no word of ORDERS_DB_URL.
+bool hasWord(std::string_view line, std::string_view word) {
+    const auto isInName = [&](std::size_t at) {
+        return at < line.size() && isHostLetter(line[at]) && line[at] != '.';
+    };
+    for (std::size_t at = line.find(word); at != line.npos; at = line.find(word, at + 1))
+        if (!isInName(at - 1) && !isInName(at + word.size())) return true;
+    return false;
+}
+
+// Returns 80 of ":80/api", or 0.
+std::int32_t portAtStartOf(std::string_view text) {
+    if (!text.starts_with(':')) return 0;
+    return finding::portNumberOf(text.substr(1, text.find_first_not_of("0123456789", 1) - 1));
+}
+
+// Others name its address to let browsers in, and to send them there.
+bool mayHavePages(const ObjectId& workload) {
+    return std::ranges::any_of(base::wordsOf("admin client dashboard front portal site ui web"),
+                               [&](std::string_view word) { return workload.name.contains(word); });
 }
 
 bool isCommentLine(std::string_view line) {
@@ -104,33 +108,28 @@ bool isCustomVersion(std::string_view apiVersion) {
 
 } // namespace
 
-CallSearch::CallSearch(const Graph& graph) : graph_(graph) {
-    const auto callIt = [&](const std::string& name, const ObjectId& workload) {
-        workloads_[0][lettersOfName(name)].insert(workload);
-        workloads_[1][stemOfName(name)].insert(workload);
-    };
-
+CallSearch::CallSearch(const Graph& graph) : graph_(graph), names_(graph) {
     for (const Node& node : graph.nodes) {
         if (node.as<Service>()) services_.emplace(node.id.name, node.id);
-        const auto* workload = node.as<Workload>();
-        // A folder called "redis" or "db" holds the code of a client.
-        if (!workload || isKnownStore(node)) continue;
-        callIt(node.id.name, node.id);
-        noteMissingKeys(node);
-        workloads_[1][stemOfName(imageNameOf(*workload))].insert(node.id);
+        if (!node.as<Workload>()) continue;
+
+        for (const std::int32_t port : node.as<Workload>()->ports) listeners_[port].insert(node.id);
+        if (!isKnownStore(node)) noteMissingKeys(node);
     }
+
     for (const Edge& edge : graph.edges) {
         if (edge.type == EdgeType::Calls && !edge.guessed)
             certainCalls_.emplace(edge.from, edge.to);
-        if (const std::string key = sharedKeyOf(edge); !key.empty())
-            sharedKeys_[edge.from].emplace(key, edge.to);
+        if (!edge.sharedKey.empty()) sharedKeys_[edge.from].emplace(edge.sharedKey, edge.to);
         if (edge.type != EdgeType::Selects) continue;
 
         behind_[edge.from].insert(edge.to);
-        if (!isKnownStore(*graph.find(edge.to))) callIt(edge.from.name, edge.to);
+        listeners_[edge.port].insert(edge.to);
     }
+    for (const auto& [caller, service] : std::set(certainCalls_))
+        for (const ObjectId& workload : behind_[service]) certainCalls_.emplace(caller, workload);
+
     for (const FoundCall& call : graph.foundCalls) outside_.addPublic(call.to.name);
-    addShortNames();
 }
 
 void CallSearch::noteMissingKeys(const Node& workload) {
@@ -144,37 +143,6 @@ void CallSearch::noteMissingKeys(const Node& workload) {
         for (const api::Located& key : reference.keys)
             missingKeys_.emplace(key.text(), workload.id);
     }
-}
-
-void CallSearch::addShortNames() {
-    std::vector<const Node*> workloads;
-    for (const Node& node : graph_.nodes)
-        if (node.as<Workload>() && !isKnownStore(node)) workloads.push_back(&node);
-
-    std::map<std::string, std::vector<const Node*>> byPrefix;
-    for (const Node* node : workloads)
-        for (std::size_t dash = node->id.name.find('-'); dash != std::string::npos;
-             dash = node->id.name.find('-', dash + 1))
-            byPrefix[node->id.name.substr(0, dash + 1)].push_back(node);
-
-    for (const auto& [prefix, nodes] : byPrefix) {
-        if (2 * nodes.size() < workloads.size()) continue;
-        for (const Node* node : nodes) {
-            const std::string rest = node->id.name.substr(prefix.size());
-            workloads_[2][lettersOfName(rest)].insert(node->id);
-            workloads_[3][stemOfName(rest)].insert(node->id);
-        }
-    }
-}
-
-ObjectId CallSearch::workloadNamed(std::string_view name) const {
-    const std::array keys{lettersOfName(name), stemOfName(name), lettersOfName(name),
-                          stemOfName(name)};
-    for (std::size_t i = 0; i < keys.size(); ++i)
-        if (const auto found = workloads_.at(i).find(keys.at(i));
-            found != workloads_.at(i).end() && found->second.size() == 1 && !found->first.empty())
-            return *found->second.begin();
-    return {};
 }
 
 ObjectId CallSearch::serviceAt(std::string_view host, const ObjectId& caller) const {
@@ -191,19 +159,6 @@ ObjectId CallSearch::serviceAt(std::string_view host, const ObjectId& caller) co
     return found;
 }
 
-ObjectId CallSearch::ownerOf(const std::string& path) const {
-    ObjectId owner;
-    const auto [top, below] = base::cut(path, '/');
-    for (const std::string_view folder : base::split(below, '/'))
-        if (owner.empty()) owner = workloadNamed(folder);
-    if (owner.empty())
-        owner = workloadNamed(base::cut(below.substr(below.rfind('/') + 1), '.').first);
-
-    // A repository may be called after the whole application, and only resemble one of its parts.
-    const ObjectId ofTop = workloadNamed(top);
-    return owner.empty() && lettersOfName(ofTop.name) == lettersOfName(top) ? ofTop : owner;
-}
-
 void CallSearch::read(const std::string& path, std::string_view text) {
     const bool isManifest =
         base::contains(text, "apiVersion:") && base::contains(text, "\nmetadata:");
@@ -211,7 +166,7 @@ void CallSearch::read(const std::string& path, std::string_view text) {
     const bool isOfSeveral = text.starts_with("services:") || base::contains(text, "\nservices:");
     const bool isCompose =
         isOfSeveral && (base::contains(text, " image:") || base::contains(text, " build:"));
-    const FoundCall find{isCompose ? ObjectId() : ownerOf(path), {}, path};
+    const FoundCall find{isCompose ? ObjectId() : names_.ownerOf(path), {}, path};
     isManifest ? readCustomObjects(text, find) : readText(text, find);
     if (isManifest && !missingKeys_.empty()) readMissingKeys(text, find);
 }
@@ -235,7 +190,7 @@ void CallSearch::readSharedKeys(std::string_view line, FoundCall find) {
     if (keys == sharedKeys_.end()) return;
 
     for (const auto& [key, service] : keys->second)
-        if (line.contains(key)) {
+        if (hasWord(line, key)) {
             find.key = key;
             find.to = service;
             find.isAddress = true;
@@ -250,7 +205,7 @@ void CallSearch::readCustomObjects(std::string_view text, FoundCall find) {
         const std::string_view object = text.substr(begin, end - begin);
 
         FoundCall inObject = find;
-        if (const ObjectId named = workloadNamed(valueAfter(object, "name:")); !named.empty())
+        if (const ObjectId named = names_.named(valueAfter(object, "name:")); !named.empty())
             inObject.from = named;
         if (isCustomVersion(valueAfter(object, "apiVersion:"))) readText(object, inObject);
         find.line += std::size_t(std::ranges::count(object, '\n')) + 1;
@@ -268,7 +223,7 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
 
         const auto indent = std::size_t(line.data() - whole.data());
         if (!hasOwner && (find.from.empty() || indent <= headingIndent)) {
-            find.from = line.ends_with(':') ? workloadNamed(line) : ObjectId();
+            find.from = line.ends_with(':') ? names_.named(line) : ObjectId();
             headingIndent = indent;
         }
         if (hasOwner) readSharedKeys(line, find);
@@ -276,29 +231,64 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
     }
 }
 
+// A developer's computer and a Compose file have other names for the same servers.
+ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port,
+                                const ObjectId& caller) const {
+    const bool isLocal = host == "localhost" || host == "127.0.0.1";
+    if (!isLocal && host.contains('.')) return {};
+    ObjectId server = isLocal ? ObjectId() : names_.named(host);
+    if (!server.empty()) return certainCalls_.contains({server, caller}) ? ObjectId() : server;
+
+    const auto found = listeners_.find(port);
+    if (port == 0 || found == listeners_.end() || found->second.size() != 1) return {};
+
+    server = *found->second.begin();
+    if (const Node& store = *graph_.find(server); isKnownStore(store))
+        return hasServer(caller, isQueue(store) ? Outside::Queue : Outside::Store) ? ObjectId()
+                                                                                   : server;
+
+    // A port alone is weak evidence, so it only connects what nothing else does.
+    const bool isConnected = std::ranges::any_of(certainCalls_, [&](const auto& call) {
+        return call == std::pair(server, caller) ||
+               (call.second == server && !isMonitor(*graph_.find(call.first)));
+    });
+    return isLocal && !isConnected && !mayHavePages(server) ? server : ObjectId();
+}
+
 void CallSearch::readLine(std::string_view line, FoundCall find) {
     constexpr std::size_t longestLine = 2000, reach = 60;
     if (line.size() > longestLine) return;
+    if (!find.from.empty() && line.contains("://")) readOutside(line, find);
 
     const std::string lower = base::lowerCase(line);
-    if (!find.from.empty() && base::contains(line, "://")) readOutside(line, find);
-    for (std::size_t begin = 0, end = 0; begin < lower.size(); begin = ++end) {
-        if (lower[begin] == '-') continue; // As in ${HOST:-db}.
-        while (end < lower.size() && isHostLetter(lower[end])) ++end;
-        const std::string_view word = std::string_view(lower).substr(begin, end - begin);
-        if (!services_.contains(base::cut(word, '.').first)) continue;
+    const std::string_view text = lower;
+    for (std::size_t begin = 0, end = 0; begin < text.size(); begin = ++end) {
+        if (text[begin] == '-') continue; // As in ${HOST:-db}.
+        while (end < text.size() && isHostLetter(text[end])) ++end;
 
-        find.to = serviceAt(word, find.from);
-        if (find.to.empty()) continue;
-
+        const std::string_view word = text.substr(begin, end - begin);
         const std::size_t first = begin - std::min(begin, reach);
-        const std::string before = lower.substr(first, begin - first),
-                          after = lower.substr(end, reach);
-        find.isAddress = isWrittenAsAddress(before, after);
+        const std::string_view before = text.substr(first, begin - first);
+        const std::string_view after = text.substr(end, reach);
+        const bool mayBeHost = before.ends_with("://") || portAtStartOf(after) != 0 ||
+                               services_.contains(base::cut(word, '.').first);
+        if (word.empty() || !mayBeHost) continue;
+
         find.key = line.find_first_of("=:") < begin ? keyOfLine(line) : std::string();
-        if ((find.isAddress || isGivenAsHost(before, after)) && finding::mayNameServer(find.key))
-            add(find);
+        if (finding::mayNameServer(find.key) && !finding::isForBrowsers(find.key))
+            readHost(word, before, after, find);
     }
+}
+
+void CallSearch::readHost(std::string_view host, std::string_view before, std::string_view after,
+                          FoundCall find) {
+    const bool isAddress = isWrittenAsAddress(before, after);
+    find.to = serviceAt(host, find.from);
+    find.isAddress = isAddress && !find.to.empty();
+
+    if (find.to.empty() && isAddress && !find.from.empty())
+        find.to = workloadAt(host, portAtStartOf(after), find.from);
+    if (!find.to.empty() && (isAddress || isGivenAsHost(before, after))) add(std::move(find));
 }
 
 // The manifests override a default in the sources, so a caller with such a server gets no other.
@@ -333,8 +323,8 @@ bool CallSearch::hasServer(const ObjectId& caller, Outside what) const {
 
 void CallSearch::add(FoundCall find) {
     const std::set<ObjectId>& behind = behind_[find.to];
-    if (behind.contains(find.from) || certainCalls_.contains({find.from, find.to}) ||
-        finds_.size() >= mostFinds)
+    if (find.to == find.from || behind.contains(find.from) ||
+        certainCalls_.contains({find.from, find.to}) || finds_.size() >= mostFinds)
         return;
 
     if (behind.size() == 1) find.to = *behind.begin();

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "application/figure/found_calls.h"
+#include "application/figure/workload_names.h"
 #include "application/graph.h"
 
 #include <array>
@@ -24,15 +25,17 @@ public:
 
 private:
     void noteMissingKeys(const Node& workload);
-    void addShortNames();
-    ObjectId ownerOf(const std::string& path) const;
+
     void readText(std::string_view text, FoundCall find);
     void readCustomObjects(std::string_view text, FoundCall find);
     void readMissingKeys(std::string_view text, FoundCall find);
     void readSharedKeys(std::string_view line, FoundCall find);
-    ObjectId workloadNamed(std::string_view name) const;
+
     ObjectId serviceAt(std::string_view host, const ObjectId& caller) const;
+    ObjectId workloadAt(std::string_view host, std::int32_t port, const ObjectId& caller) const;
     void readLine(std::string_view line, FoundCall find);
+    void readHost(std::string_view host, std::string_view before, std::string_view after,
+                  FoundCall find);
     void readOutside(std::string_view line, FoundCall find);
     bool hasServer(const ObjectId& caller, Outside what) const;
     void add(FoundCall find);
@@ -46,9 +49,8 @@ private:
     // For each workload, the keys of shared settings that it may read, with the Services in them.
     std::map<ObjectId, std::set<std::pair<std::string, ObjectId>>> sharedKeys_;
     OutsideNames outside_;
-    // Indexed by lettersOfName() and by stemOfName(). The last two have the names without a prefix
-    // that most share, as a figure shows them.
-    std::array<std::map<std::string, std::set<ObjectId>>, 4> workloads_;
+    WorkloadNames names_;
+    std::map<std::int32_t, std::set<ObjectId>> listeners_;        // By port.
     std::map<std::pair<std::string, ObjectId>, FoundCall> finds_; // By caller or file, and target.
 };
 

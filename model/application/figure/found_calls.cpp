@@ -19,6 +19,7 @@ std::map<ObjectId, std::vector<ObjectId>> servicesByWorkload(const Graph& graph)
 Edge edgeOf(const FoundCall& call, const ObjectId& target) {
     Edge edge{EdgeType::Calls, call.from, target, 0, EdgeOrigin::Variable};
     edge.guessed = call.guessed;
+    if (call.file.empty() && call.key.empty()) edge.origin = EdgeOrigin::Guess;
     if (call.file.empty()) return edge;
 
     edge.origin = EdgeOrigin::Search;
@@ -42,21 +43,12 @@ void dropRefutedGuesses(Graph& graph) {
     }
 
     std::erase_if(graph.edges, [&](const Edge& edge) {
-        const std::string key = sharedKeyOf(edge);
-        return !key.empty() && namedKeys.contains(key) && !found.contains({edge.from, edge.to});
+        return !edge.sharedKey.empty() && namedKeys.contains(edge.sharedKey) &&
+               !found.contains({edge.from, edge.to});
     });
 }
 
 } // namespace
-
-std::string sharedKeyOf(const Edge& edge) {
-    const bool isShared = edge.origin == EdgeOrigin::ConfigMap || edge.origin == EdgeOrigin::Secret;
-    if (edge.type != EdgeType::Calls || !edge.guessed || !isShared) return {};
-
-    for (const auto& [name, value] : edge.found.fields)
-        if (name == "key") return value;
-    return {};
-}
 
 base::Json toJson(const FoundCall& call) {
     base::Json json{{"from", call.from.text()}, {"file", call.file}, {"line", call.line}};

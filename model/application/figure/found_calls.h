@@ -10,9 +10,7 @@ base::Json toJson(const FoundCall& call);
 // Leaves out what is no call between objects of the graph, or to a server outside.
 std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls, const Graph& graph);
 
-// Returns the key of a guess from a ConfigMap or a Secret that several workloads take whole.
-std::string sharedKeyOf(const Edge& edge);
-// Where the sources of some workloads name such a key, the guesses of the others go.
+// Where the sources of some workloads name an Edge::sharedKey, the guesses of the others go.
 void addFoundCalls(Graph& graph);
 
 // Gives each server outside the cluster one box. A host that is no secret names it. Otherwise the

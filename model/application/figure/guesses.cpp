@@ -4,7 +4,9 @@
 #include "api/view/manifests.h"
 #include "application/figure/found_calls.h"
 #include "application/figure/other_kinds.h"
+#include "application/figure/store_guesses.h"
 #include "application/figure/tiers.h"
+#include "application/figure/workload_names.h"
 #include "application/finding/addresses.h"
 #include "base/strings.h"
 
@@ -23,6 +25,15 @@ bool selectorMatches(const api::Located& written, const Labels& labels) {
 std::string programOf(const Node& node) {
     const auto* workload = node.as<Workload>();
     return workload ? workload->mainImage.substr(0, workload->mainImage.find_last_of(":@")) : "";
+}
+
+std::string stemOfStore(std::string_view name) {
+    std::string rest;
+    for (const std::string_view word : base::wordsOf(name, "-"))
+        if (productIn(word).empty() &&
+            !base::isListed(word, "database set sql stateful statefulset"))
+            rest += word.substr(0, word.size() - (word.ends_with("db") ? 2 : 0));
+    return stemOfName(rest);
 }
 
 bool usesDaprObject(const Node& workload, const Node& settings) {
@@ -111,14 +122,16 @@ public:
             }
     }
 
-    // "orders-db" belongs to "orders" or "orders-service".
+    // "orders-db", "ordersdb" and "mysql-orders" belong to "orders" or "orders-service".
     void followName(const Node& database) {
         if (!callersOf(database).empty()) return;
-        const std::string stem = database.id.name.substr(0, database.id.name.rfind('-'));
+
+        const std::string& name = database.id.name;
+        const std::array stems{stemOfName(name.substr(0, name.rfind('-'))), stemOfStore(name)};
         for (const Node* user : byNamespace_[database.id.ns])
-            for (const char* end : {"", "-service", "service", "-svc", "-api"})
-                if (user->id.name == stem + end && tierOf(*user) != Tier::Storage)
-                    add(*user, database);
+            if (base::isAmong(stemOfName(user->id.name), stems) && tierOf(*user) != Tier::Storage &&
+                !user->id.kind.ends_with("Job"))
+                add(*user, database);
     }
 
     // "db-replica" copies "db-primary" or "db".
@@ -239,48 +252,72 @@ private:
 // Several workloads take a whole ConfigMap of addresses. One of them that has its own address in it
 // is a server, and mostly takes it for other keys. So the guesses are left to its clients.
 void dropGuessesOfServers(Graph& graph) {
-    const auto mapOf = [](const Edge& edge) {
-        const bool shared = edge.guessed && edge.origin == EdgeOrigin::ConfigMap;
-        return shared ? edge.from.ns + '/' + edge.found.fields.back().second : std::string();
-    };
-    std::map<std::string, std::set<ObjectId>> readers, named;
+    std::map<ObjectId, std::set<ObjectId>> readers, named;
     for (const Edge& call : graph.edges) {
-        if (mapOf(call).empty()) continue;
-        readers[mapOf(call)].insert(call.from);
+        if (call.sharedSource.kind != "ConfigMap") continue;
+
+        readers[call.sharedSource].insert(call.from);
         for (const Edge& edge : graph.edges)
             if (edge.type == EdgeType::Selects && edge.from == call.to)
-                named[mapOf(call)].insert(edge.to);
+                named[call.sharedSource].insert(edge.to);
     }
     std::erase_if(graph.edges, [&](const Edge& call) {
-        const std::string map = mapOf(call);
+        const ObjectId& map = call.sharedSource;
         return named[map].contains(call.from) && !std::ranges::includes(named[map], readers[map]);
     });
-    // The addresses are there for somebody, so a sole client is no guess.
-    readers.clear();
-    for (const Edge& call : graph.edges) readers[mapOf(call)].insert(call.from);
-    for (Edge& call : graph.edges)
-        if (const std::string map = mapOf(call);
-            !map.empty() && readers[map].size() == 1 && !named[map].contains(call.from))
-            call.guessed = false;
+}
+
+bool runsInBrowser(const Node& workload) {
+    const auto saysSo = [](std::string_view name) {
+        return std::ranges::any_of(base::wordsOf(name, "-"), [](std::string_view word) {
+            return base::isListed(word, "client front frontend ui");
+        });
+    };
+    return saysSo(workload.id.name) ||
+           (workload.podLabels() &&
+            std::ranges::any_of(*workload.podLabels(),
+                                [&](const auto& label) { return saysSo(label.second); }));
+}
+
+// Returns the Services of stores, and those without pods, which may be one.
+std::set<ObjectId> servicesOfStores(const Graph& graph) {
+    std::set<ObjectId> services;
+    for (const Node& node : graph.nodes)
+        if (node.as<Service>()) services.insert(node.id);
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Selects && !isKnownStore(*graph.find(edge.to)))
+            services.erase(edge.from);
+    return services;
 }
 
 // A Job takes the settings of its application to reach the database.
-void dropGuessesOfJobs(Graph& graph) {
-    std::set<ObjectId> stores;
-    for (const Edge& edge : graph.edges)
-        if (edge.type == EdgeType::Selects && isKnownStore(*graph.find(edge.to)))
-            stores.insert(edge.from);
+void dropGuessesOfJobs(Graph& graph, const std::set<ObjectId>& stores) {
     std::erase_if(graph.edges, [&](const Edge& call) {
         return call.guessed && call.from.kind.ends_with("Job") && call.to.kind == "Service" &&
                !stores.contains(call.to);
     });
 }
 
+// A front end calls no store. A program with a known caller hardly has all that share its address.
+void dropUnlikelyGuesses(Graph& graph, const std::set<ObjectId>& stores) {
+    std::set<ObjectId> called;
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Calls && !edge.guessed) called.insert(edge.to);
+
+    std::erase_if(graph.edges, [&](const Edge& call) {
+        if (call.sharedKey.empty()) return false;
+        return stores.contains(call.to) ? runsInBrowser(*graph.find(call.from))
+                                        : called.contains(call.to);
+    });
+}
+
 } // namespace
 
 void addGuessedCalls(Graph& graph) {
-    dropGuessesOfJobs(graph);
+    const std::set<ObjectId> stores = servicesOfStores(graph);
+    dropGuessesOfJobs(graph, stores);
     dropGuessesOfServers(graph);
+    dropUnlikelyGuesses(graph, stores);
     addFoundCalls(graph);
 
     CallGuesser guesser(graph);
@@ -295,6 +332,9 @@ void addGuessedCalls(Graph& graph) {
         if (tierOf(node) == Tier::Storage) guesser.followName(node);
     for (const Node& node : graph.nodes)
         if (tierOf(node) == Tier::Storage) guesser.followPrimary(node);
+
+    std::ranges::move(callsOfStoreVariables(graph), std::back_inserter(graph.foundCalls));
+    addFoundCalls(graph);
     graph.sort();
 }
 

@@ -36,6 +36,18 @@ constexpr RoleRow roleTable[] = {
     {Role::FrontEnd,
      "caddy envoy haproxy httpd kong nginx nginx-unprivileged traefik varnish wordpress"}};
 
+// The first word of each is its name.
+constexpr std::string_view productWords[] = {"elasticsearch elastic opensearch",
+                                             "kafka redpanda",
+                                             "mongodb mongo",
+                                             "mysql mariadb percona",
+                                             "nats",
+                                             "postgres postgresql pg pgvector postgis timescaledb",
+                                             "rabbitmq rabbit amqp",
+                                             "redis valkey",
+                                             "sqlserver mssql",
+                                             "zookeeper"};
+
 template <class Words>
 std::optional<Role> roleBy(std::string_view RoleRow::*column, const Words& words) {
     for (const RoleRow& row : roleTable)
@@ -72,15 +84,32 @@ Role roleOfNode(const Node& node) {
 Outside outsideServerAt(std::string_view scheme, std::int32_t port, std::string_view key) {
     const std::string lowerKey = base::lowerCase(key);
     const std::vector<std::string_view> words = base::wordsOf(lowerKey, "_-.");
-    const bool namesDatabase = base::isAmong("db", words) || base::isAmong("database", words);
+    const bool namesDatabase = std::ranges::any_of(words, [](std::string_view word) {
+        return base::isListed(word, "db database datasource");
+    });
 
     std::optional<Role> role = roleBy(&RoleRow::schemes, std::array{scheme});
     if (!role) role = roleBy(&RoleRow::ports, std::array{std::to_string(port)});
     if (!role && scheme.empty()) role = roleBy(&RoleRow::images, words);
+    if (!role && scheme.empty()) role = roleBy(&RoleRow::images, std::array{productIn(key)});
     if (!role && scheme.empty() && namesDatabase) role = Role::Store;
 
     if (role == Role::Queue) return Outside::Queue;
     return role == Role::Store ? Outside::Store : Outside::No;
+}
+
+std::string_view productIn(std::string_view name) {
+    const std::string lower = base::lowerCase(name);
+    for (const std::string_view word : base::wordsOf(lower, "_-./:"))
+        for (const std::string_view product : productWords)
+            if (base::isListed(word, product)) return base::cut(product, ' ').first;
+    return {};
+}
+
+std::string_view productOf(const Node& store) {
+    const auto* workload = store.as<Workload>();
+    const std::string_view product = productIn(workload ? workload->mainImage : store.id.kind);
+    return product.empty() ? productIn(store.id.name) : product;
 }
 
 std::string imageNameOf(const Workload& workload) {

@@ -20,6 +20,10 @@ bool isMonitor(const Node& node);
 // Says what a server is, by the scheme or the port of its address, or else by the words of its key.
 Outside outsideServerAt(std::string_view scheme, std::int32_t port, std::string_view key);
 
+// Returns "postgres" for PG_HOST and for a workload of postgis, or nothing for an unknown product.
+std::string_view productIn(std::string_view name);
+std::string_view productOf(const Node& store);
+
 // Returns the image without registry, tag and digest.
 std::string imageNameOf(const Workload& workload);
 

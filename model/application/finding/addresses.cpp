@@ -275,6 +275,22 @@ bool mayNameServer(std::string_view key) {
     return hintOf(key) != Hint::NoServer;
 }
 
+bool namesServer(std::string_view key) {
+    const std::vector<std::string> words = wordsOfKey(key);
+    return hintOf(key) == Hint::Server ||
+           (isAmong("connection", words) && words.back() == "string");
+}
+
+bool isForBrowsers(std::string_view key) {
+    const std::vector<std::string> words = wordsOfKey(key);
+    if (words.empty() || !base::isListed(words.back(), "origin uri url")) return false;
+
+    return base::isListed(words.front(), "client frontend website") ||
+           std::ranges::any_of(words, [](const std::string& word) {
+               return base::isListed(word, "callback origin redirect");
+           });
+}
+
 std::vector<Address> addressesIn(std::string_view text, std::string_view key, TextSort sort) {
     std::vector<Address> found;
     Hint hint = hintOf(key);

@@ -41,5 +41,9 @@ std::int32_t portNumberOf(std::string_view text);
 
 // It is false for keys such as CORS_ORIGINS, whose addresses the program does not call.
 bool mayNameServer(std::string_view key);
+// It is true for keys such as DB_HOST, which can hold nothing else.
+bool namesServer(std::string_view key);
+// A server puts the value of FRONTEND_URL or OAUTH_CALLBACK_URL into links and CORS headers.
+bool isForBrowsers(std::string_view key);
 
 } // namespace maqueta::application::finding

@@ -167,7 +167,8 @@ public:
         if (const Entry* service = findings_.find(*id)) call(caller, mention, *service);
         // What a Secret holds is never repeated, unless it is the name of a Service.
         else if (mention.address.sure && !mention.isGuess && mention.origin != EdgeOrigin::Secret &&
-                 !api::isAddOn(id->kind, id->ns, id->name) && !namesItself(caller, mention))
+                 !api::isAddOn(id->kind, id->ns, id->name) && !namesItself(caller, mention) &&
+                 !isGivenToBrowsers(caller, mention))
             addMissingService(caller, mention, *id);
     }
 
@@ -199,8 +200,12 @@ public:
 
     // A host that any manifest names in the open is no secret, so the names come last.
     void addOutsideCalls() {
-        for (auto& [host, call] : outsideCalls_) {
-            call.to = outsideNames_.idOf(host, call.key);
+        for (auto& [address, call] : outsideCalls_) {
+            // Shared settings often have a second address of one store, for development or for
+            // tools.
+            if (call.guessed && schemesInside_.contains({call.from, address.scheme})) continue;
+
+            call.to = outsideNames_.idOf(address.host, call.key);
             findings_.add(std::move(call));
         }
     }
@@ -219,7 +224,7 @@ private:
         const auto readers = wholeReaders_.find(mention.source);
         const bool isShared = readers != wholeReaders_.end() && readers->second.size() > 1;
         if (mention.origin != EdgeOrigin::Secret) outsideNames_.addPublic(address.host);
-        outsideCalls_.emplace_back(address.host,
+        outsideCalls_.emplace_back(address,
                                    FoundCall{.from = caller.node.id,
                                              .key = key,
                                              .outside = what,
@@ -266,7 +271,7 @@ private:
 
     // Each of the workloads that take a whole ConfigMap may read only a part of it, unless it
     // has a single key. One that is named after the Service is taken for the Service's sake.
-    bool mayIgnore(const Entry& caller, const Mention& mention, const Entry& called) const {
+    bool mayIgnore(const Entry& caller, const Mention& mention, const ObjectId& called) const {
         if (mention.origin != EdgeOrigin::ConfigMap && mention.origin != EdgeOrigin::Secret)
             return false;
         if (const Entry* source = findings_.find(mention.source);
@@ -274,7 +279,7 @@ private:
             return false;
         const auto found = wholeReaders_.find(mention.source);
         if (found == wholeReaders_.end() || !found->second.contains(caller.node.id) ||
-            found->first.name.starts_with(called.node.id.name + '-'))
+            found->first.name.starts_with(called.name + '-'))
             return false;
 
         // A Job borrows the settings of an application, which stay that application's own.
@@ -282,6 +287,15 @@ private:
         return std::ranges::any_of(found->second, [&](const ObjectId& other) {
             return other != caller.node.id && (isJob(caller.node.id) || !isJob(other));
         });
+    }
+
+    // A proxy or a load generator does call the front end.
+    static bool isGivenToBrowsers(const Entry& caller, const Mention& mention) {
+        const auto* workload = caller.node.as<Workload>();
+        const bool isProxy = tierOf(caller.node) == Tier::FrontEnd ||
+                             caller.node.id.name.contains("proxy") ||
+                             caller.node.id.name.contains("nginx");
+        return isForBrowsers(mention.variable) && workload && !workload->ports.empty() && !isProxy;
     }
 
     static bool namesItself(const Entry& caller, const Mention& mention) {
@@ -321,6 +335,7 @@ private:
 
         // A program is told its own address so that it can give it to others.
         if (mention.origin != EdgeOrigin::Annotation && base::isAmong(&caller, behind)) return;
+        if (isGivenToBrowsers(caller, mention)) return;
         if (!port && !open && !anyPort) return addMissingPort(caller, mention, called);
         addCall(caller, mention, called, port);
     }
@@ -331,9 +346,11 @@ private:
         const Address& address = mention.address;
         Edge edge{EdgeType::Calls, caller.node.id, called.node.id, port ? port->port : address.port,
                   mention.origin,  mention.found};
+        if (!address.scheme.empty()) schemesInside_.emplace(edge.from, address.scheme);
+
         // A bare name adds nothing to a call that is known with its port.
         if (address.port == 0 && asked_.contains({edge.from, edge.to})) return;
-        edge.guessed = mention.isGuess || mayIgnore(caller, mention, called);
+        edge.guessed = mention.isGuess || mayIgnore(caller, mention, called.node.id);
 
         // A ready-made server takes only its password from the settings of the application.
         const bool isReadyMade = isKnownStore(caller.node) || isMonitor(caller.node);
@@ -341,6 +358,10 @@ private:
 
         if (mention.isGuess) edge.origin = EdgeOrigin::Search;
         if (!edge.guessed) asked_.emplace(edge.from, edge.to);
+        if (edge.guessed && !mention.isGuess) {
+            edge.sharedSource = mention.source;
+            edge.sharedKey = mention.key;
+        }
         judge(caller, findings_.selectedBy(called),
               port ? *port : ServicePort{.target = std::to_string(edge.port)}, edge);
         findings_.add(std::move(edge));
@@ -431,7 +452,9 @@ private:
                 [&](const Mention& each) { return nameIn(each, id); }, meant);
         if (!remedy && findings_.advises())
             remedy = creatingService(findings_, id, std::to_string(address.port));
-        findings_.add(missingService(caller.node.id, id, address.port, certain), std::move(remedy));
+        Problem problem = missingService(caller.node.id, id, address.port, certain);
+        problem.guessed = mayIgnore(caller, mention, id);
+        findings_.add(std::move(problem), std::move(remedy));
     }
 
     void addMissingPort(const Entry& caller, const Mention& mention, const Entry& called) {
@@ -451,9 +474,11 @@ private:
     MentionCache& mentions_;
     traffic::Policies policies_;
     std::set<std::pair<ObjectId, ObjectId>> asked_;
-    std::map<ObjectId, std::set<ObjectId>> wholeReaders_;         // Keyed by ConfigMap or Secret.
-    std::map<std::string, bool> judgedIngresses_;                 // Keyed by namespace.
-    std::vector<std::pair<std::string, FoundCall>> outsideCalls_; // Each with its host.
+    std::map<ObjectId, std::set<ObjectId>> wholeReaders_; // Keyed by ConfigMap or Secret.
+    std::map<std::string, bool> judgedIngresses_;         // Keyed by namespace.
+    std::vector<std::pair<Address, FoundCall>> outsideCalls_;
+    std::set<std::pair<ObjectId, std::string>>
+        schemesInside_; // Of each caller's calls to Services.
     OutsideNames outsideNames_;
 };
 

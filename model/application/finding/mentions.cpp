@@ -166,7 +166,8 @@ private:
                 {{},
                  EdgeOrigin::ConfigMap,
                  {MAQUETA_TEXT("Application", "in the key {key} of the ConfigMap {name}"), fields},
-                 source}};
+                 source,
+                 key}};
     }
 
     void readAnnotation() {
@@ -259,6 +260,13 @@ private:
             add(line, address);
     }
 
+    // A configuration server hands out files such as "billing.yml", and calls nothing in them.
+    bool isFileOfAnother(const std::string& key) const {
+        const ObjectId& own = workload_.node.id;
+        const ObjectId named{own.kind, own.ns, key.substr(0, key.rfind('.'))};
+        return own.name.contains("config") && named != own && entries_.contains(named);
+    }
+
     // No keys mean all.
     void readFiles(const ObjectId& source, const std::vector<Located>& keys) {
         for (const auto& item : dataOf(source).items()) {
@@ -266,6 +274,8 @@ private:
                 !base::findBy(
                     keys, [](const Located& key) { return key.text(); }, item.key()))
                 continue;
+            if (isFileOfAnother(item.key())) continue;
+
             Variable file = keyOf(source, item.key());
             // A key with one word is a setting, and its name says what the word means.
             const bool setting = file.value.text().find_first_of(" \n") == std::string::npos;

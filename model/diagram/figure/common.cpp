@@ -39,9 +39,21 @@ void dropReleaseName(FigureParts& figure) {
             name.erase(0, release.size());
 }
 
+// The box or the line below the title says the kind.
+void dropKindEndings(FigureParts& figure, const Workloads& workloads) {
+    for (FigurePart* part : workloads)
+        for (const std::string_view end : {"-deployment", "-deploy", "-depl", "-statefulset",
+                                           "-stateful-set", "-daemonset", "-cronjob"})
+            if (std::string& name = part->name;
+                name.ends_with(end) &&
+                !hasPartCalled(figure, name.substr(0, name.size() - end.size())))
+                name.erase(name.size() - end.size());
+}
+
 // A name stays whole where its short form would be another part's, too.
 std::string shortenNames(const Survey& survey, FigureParts& figure, const Workloads& workloads) {
     dropReleaseName(figure);
+    dropKindEndings(figure, workloads);
 
     std::vector<std::string> names;
     for (const FigurePart* part : workloads) names.push_back(part->name);
@@ -57,15 +69,16 @@ std::string shortenNames(const Survey& survey, FigureParts& figure, const Worklo
     };
 
     // A stale address must not cost a real part its short name.
-    std::map<std::string, std::set<std::string>> longNames;
+    std::map<std::pair<bool, std::string>, std::set<std::string>> longNames;
+    const auto namesakesOf = [&](FigurePart & part) -> auto& {
+        return longNames[{part.role == FigurePart::Role::Entry, shortOf(shownNameOf(part))}];
+    };
     for (FigurePart& part : figure.parts)
-        if (part.role != FigurePart::Role::Missing)
-            longNames[shortOf(shownNameOf(part))].insert(shownNameOf(part));
+        if (part.role != FigurePart::Role::Missing) namesakesOf(part).insert(shownNameOf(part));
     for (FigurePart& part : figure.parts) {
         std::string& name = shownNameOf(part);
         const std::size_t owners = part.role == FigurePart::Role::Missing ? 0 : 1;
-        if (longNames[shortOf(name)].size() == owners && !base::contains(name, '.'))
-            name = shortOf(name);
+        if (namesakesOf(part).size() == owners && !name.contains('.')) name = shortOf(name);
     }
 
     if (prefix.empty() && ending.empty()) return {};

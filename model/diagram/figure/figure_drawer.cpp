@@ -335,8 +335,9 @@ private:
                                ? MAQUETA_TEXT("Board", "guessed by name")
                                : MAQUETA_TEXT("Board", "guessed from a NetworkPolicy"));
         }
-        return reasons.size() > 1 || survey_.options().fillsPage ? MAQUETA_TEXT("Board", "guessed")
-                                                                 : reasons.begin()->data();
+        return reasons.size() > 1 || survey_.options().fillsPage
+                   ? MAQUETA_TEXT("Board", "likely call")
+                   : reasons.begin()->data();
     }
 
     // A slide explains only what nobody could guess.

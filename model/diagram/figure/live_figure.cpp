@@ -3,6 +3,7 @@
 #include "api/kind.h"
 #include "diagram/application/text_layout.h"
 #include "diagram/figure/sketch.h"
+#include "diagram/layout/free_place.h"
 #include "picture/pod_table.h"
 
 namespace maqueta::diagram {
@@ -125,7 +126,7 @@ private:
             addBadge(body.box,
                      {sketch_.say({MAQUETA_TEXT("Board", "new on {machine}"),
                                    {{"machine", moved->newMachine}}}),
-                      "→ " + moved->newMachine, sketch_.say({MAQUETA_TEXT("Board", "new")})},
+                      sketch_.say({MAQUETA_TEXT("Board", "new")})},
                      Element::Mark::Lead);
         } else if (!unit.workloads.front().exists) {
             body.mark = Element::Mark::Off;
@@ -138,22 +139,54 @@ private:
                 {{"n", std::to_string(health.serving)}, {"all", std::to_string(health.wanted)}}};
     }
 
-    // It lies on the lower edge, because arrowheads and their ports come from above. It has
-    // the first text that fits, or the last.
+    // What a badge should not cover. A line counts as thin, so it is covered before a word is.
+    std::vector<Box> takenAround(const Box& host) const {
+        std::vector<Box> taken;
+        for (const Element& element : board_.elements)
+            if (element.form != Element::Form::Frame && !liesWhollyIn(element.box, host))
+                taken.push_back(element.box);
+
+        for (const Connector& line : board_.connectors) {
+            const std::vector<Point>& points = line.road.points;
+            for (std::size_t i = 1; i < points.size(); ++i)
+                taken.push_back(grown(boxBetween(points[i - 1], points[i]), 0.3));
+            taken.push_back(squareAround(points.back(), 12)); // For the sign of a failing call.
+            if (!line.label) continue;
+
+            const Point at = points.front() + line.label->at;
+            taken.push_back({at.x, at.y - 11, labelWidth(line.label->text, figureCode), 13});
+        }
+        return taken;
+    }
+
+    // The lower edge comes first, because arrowheads and their ports mostly come from above.
+    std::vector<Box> placesOfBadge(const Box& host, double width) const {
+        constexpr double overhang = 8, inside = 5;
+        const Box& all = options_.liveFigure->bounds;
+        std::vector<Box> places;
+        for (const double y : {host.bottom() - inside, host.y + inside - stateBadge})
+            for (const double x : {host.right() + overhang - width, host.x - overhang,
+                                   host.centre().x + 6, host.centre().x - 6 - width})
+                places.push_back({std::max(all.x, std::min(x, all.right() - width)),
+                                  std::max(all.y, y), width, stateBadge});
+        return places;
+    }
+
+    // It has the first text that finds a free place, or else the last.
     void addBadge(Box host, const std::vector<std::string>& texts, Element::Mark mark) {
-        constexpr double overhang = 6;
         const Label::Style style =
             tinted(figureBold, mark == Element::Mark::Failed ? Tint::Failed : Tint::Lead);
+        const std::vector<Box> taken = takenAround(host);
+        const auto placeOf = [&](const std::string& text) {
+            return bestPlaceOf(placesOfBadge(host, labelWidth(text, style) + 12), taken);
+        };
         const std::string& shown =
             *std::find_if(texts.begin(), texts.end() - 1, [&](const std::string& text) {
-                return labelWidth(text, style) <= host.w;
+                return labelWidth(text, style) <= host.w &&
+                       areaCoveredBy(placeOf(text), taken) == 0;
             });
-        const double width = labelWidth(shown, style) + 12;
-        const double left =
-            std::max(host.right() + overhang - width, options_.liveFigure->bounds.x);
 
-        const std::size_t badge = sketch_.box(
-            Element::Form::Card, {left, host.bottom() - 4, width, stateBadge}, shown, mark);
+        const std::size_t badge = sketch_.box(Element::Form::Card, placeOf(shown), shown, mark);
         sketch_.name(badge, style);
         sketch_[badge].isOnTop = true;
     }

@@ -19,6 +19,12 @@ std::string beginningOf(std::string path) {
     return path;
 }
 
+constexpr std::ptrdiff_t mostEntries = 3;
+
+bool isOpenService(const application::Node& node) {
+    return node.as<application::Service>() && application::tierOf(node) == application::Tier::Entry;
+}
+
 class PartFinder {
 public:
     explicit PartFinder(const Survey& survey) : survey_(survey), graph_(survey.graph()) {}
@@ -27,7 +33,7 @@ public:
         for (const Plan& plan : survey_.plans()) addPartOf(plan);
         for (std::size_t edge = 0; edge < graph_.edges.size(); ++edge) addCall(edge);
         for (FigureCall& call : out_.calls)
-            if (call.dashed && call.edge && call.ports.empty()) addLikelyPorts(call);
+            if (call.dashed && call.edge && call.ports.empty()) addLikelyPort(call);
         // A name on a line with two heads would seem to be that of both calls.
         for (FigureCall& call : out_.calls)
             if (call.edge && graph_.edges[*call.edge].label.empty() &&
@@ -106,9 +112,14 @@ private:
         if (!plan.main) return addMissing(plan);
         const application::Node& node = *plan.main;
         if (node.as<application::Router>()) return addRouter(plan);
-        if (node.as<application::Service>() &&
-            application::tierOf(node) == application::Tier::Entry)
-            return addDoor(node, plan.group);
+        if (isOpenService(node)) {
+            const bool leadsNowhere =
+                survey_.from(node.id, EdgeType::Selects).empty() && !isAsked(node.id);
+            if (!leadsNowhere || !hasPodsIn(node.id.ns) || hasCertainProblem(plan) ||
+                hasSavedEntry(node))
+                addDoor(node, plan.group);
+            return;
+        }
         if (!getsBox(plan)) return;
         if (node.id.kind.ends_with("WebhookConfiguration") && !hasCertainProblem(plan))
             return addWebhooks(plan);
@@ -180,16 +191,27 @@ private:
         return side && side->layout.boxes.contains(application::entryIdOf(node.id).text());
     }
 
-    // Some applications open a node port for every Service. A saved figure keeps their boxes.
-    bool isSpareNodePort(const application::Node& service) const {
-        constexpr std::ptrdiff_t mostBoxes = 3;
-        const auto isNodePort = [](const application::Node& node) {
-            return node.as<application::Service>() &&
-                   node.as<application::Service>()->type == "NodePort";
-        };
-        if (hasSavedEntry(service)) return false;
+    // Some applications open every Service to the outside. Then only those get a box for it that
+    // nothing else leads to. A saved figure keeps its boxes.
+    bool isSpareEntry(const application::Node& service, const Plan& plan) const {
+        const bool isStore = application::isKnownStore(*plan.main);
+        if (isStore && service.as<application::Service>()->type == "NodePort") return true;
+        if (!hasManyEntries_ || hasSavedEntry(service)) return false;
 
-        return isAsked(service.id) && std::ranges::count_if(graph_.nodes, isNodePort) > mostBoxes;
+        return isStore || application::isMonitor(*plan.main) ||
+               std::ranges::any_of(plan.signs,
+                                   [&](const auto* each) { return isOnWayIn(each->id); });
+    }
+
+    // Visitors do not come through a load generator or a monitor.
+    bool isOnWayIn(const ObjectId& service) const {
+        const auto isOfServer = [&](std::size_t edge) {
+            const ObjectId& caller = graph_.edges[edge].from;
+            return !survey_.to(caller, EdgeType::Selects).empty() &&
+                   !application::isMonitor(*graph_.find(caller));
+        };
+        return !survey_.to(service, EdgeType::Routes).empty() ||
+               std::ranges::any_of(survey_.to(service, EdgeType::Calls), isOfServer);
     }
 
     // A node port of a database is for its administrators, and no way in.
@@ -197,11 +219,9 @@ private:
         const std::size_t own = out_.parts.size() - 1;
         for (const application::Node* service : plan.signs) {
             home_[service->id.text()] = own;
-            if (application::tierOf(*service) != application::Tier::Entry) continue;
-            if (const std::string& type = service->as<application::Service>()->type;
-                type == "NodePort" &&
-                (application::isKnownStore(*plan.main) || isSpareNodePort(*service))) {
-                out_.parts[own].facts.push_back(type);
+            if (!isOpenService(*service)) continue;
+            if (isSpareEntry(*service, plan)) {
+                out_.parts[own].facts.push_back(service->as<application::Service>()->type);
                 continue;
             }
             std::erase(out_.parts[own].services, service);
@@ -316,9 +336,11 @@ private:
         return (router.hosts.size() > 1 || joinsIngresses_ ? line.host : "") + path;
     }
 
-    // Returns "….shop.example" or "shop.example +7". A star would claim a wildcard host.
+    // Returns "hosts in shop.example" or "shop.example +7". A star would claim a wildcard host.
     std::string hostsText(const FigurePart& entry) const {
-        if (!domain_.empty()) return "…" + domain_;
+        if (!domain_.empty())
+            return survey_.say(
+                {MAQUETA_TEXT("Board", "hosts in {domain}"), {{"domain", domain_.substr(1)}}});
 
         const std::vector<std::string>& first = entry.node->as<application::Router>()->hosts;
         std::set<std::string> hosts(first.begin(), first.end());
@@ -380,12 +402,15 @@ private:
         return &callBetween(out_, tail->second, head->second);
     }
 
-    // A guess names no port. It is hardly the one for metrics.
-    void addLikelyPorts(FigureCall& call) const {
-        const application::Edge& edge = graph_.edges[*call.edge];
-        if (const auto* service = graph_.find(edge.to)->as<application::Service>())
-            for (const application::ServicePort& port : service->ports)
-                if (!base::contains(port.name, "metrics")) call.ports.insert(port.port);
+    // A guess names no port. Those for metrics and for administrators mostly have higher numbers.
+    void addLikelyPort(FigureCall& call) const {
+        const auto* service = graph_.find(graph_.edges[*call.edge].to)->as<application::Service>();
+        if (!service || service->ports.empty()) return;
+
+        const auto rankOf = [](const application::ServicePort& port) {
+            return std::pair(port.name.contains("metrics"), port.port);
+        };
+        call.ports.insert(std::ranges::min(service->ports, {}, rankOf).port);
     }
 
     void addCall(std::size_t index) {
@@ -431,7 +456,7 @@ private:
             if (problem.certain)
                 call->problem = index;
             else
-                call->dashed = false;
+                call->dashed = call->dashed && problem.guessed;
             if (problem.port != 0) call->ports.insert(problem.port);
             addPaths(problem.object, problem.target, *call);
         } else if (const auto holder = home_.find(problem.object.text());
@@ -460,6 +485,7 @@ private:
 
     const Survey& survey_;
     const application::Graph& graph_;
+    const bool hasManyEntries_ = std::ranges::count_if(graph_.nodes, isOpenService) > mostEntries;
     const bool joinsIngresses_ = hasTooManyIngresses();
     const std::string domain_ = sharedDomain();
     std::map<std::string, std::size_t> home_; // The part of each key, and of each id's text.

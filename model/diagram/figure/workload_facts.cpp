@@ -29,8 +29,10 @@ void addPodsToPart(const Survey& survey, FigurePart& part) {
         part.unready = std::min(part.pods, tally->wanted - tally->ready);
     }
 
+    // A trial says nothing of autoscalers either, which need a metrics server.
+    const bool isTrialThatWorks = !survey.options().hueOf && part.unready == 0;
     if (const cluster::Trouble* trouble = survey.troubleOf(id);
-        trouble && cluster::isFailure(*trouble)) {
+        trouble && cluster::isFailure(*trouble) && !isTrialThatWorks) {
         part.broken = true;
         const bool some = part.unready > 0 && part.unready < part.pods;
         part.facts.insert(part.facts.begin(),

@@ -1,6 +1,8 @@
 #include "picture/words/pod_trouble.h"
 
+#include "api/kinds/attachments.h"
 #include "api/kinds/pod_rest.h"
+#include "api/kinds/volumes.h"
 #include "api/names.h"
 #include "api/printing/pod_row.h"
 #include "api/selectors/matching.h"
@@ -249,10 +251,28 @@ TimedTrouble troubleWithoutNode(const store::Root& root, const api::Pod& pod,
             usual ? late : sim::Time{}};
 }
 
-TimedTrouble troubleOfVolumes(const api::Pod& pod, const base::Sentence& missing) {
+bool hasDiskOnOtherNode(const api::ClusterView& view, const api::Pod& pod) {
+    return std::ranges::any_of(view.all(api::Kind::VolumeAttachment), [&](const api::Object* each) {
+        const api::VolumeAttachment attachment = api::readAttachment(*each);
+        const auto isItsClaim = [&](const api::Text& name) {
+            const api::Object* claim =
+                view.get(api::Kind::PersistentVolumeClaim, pod.meta.ns, name);
+            return claim && api::readClaim(*claim).volumeName == attachment.persistentVolumeName;
+        };
+        return attachment.nodeName != pod.nodeName &&
+               std::ranges::any_of(api::claimsOf(pod), isItsClaim);
+    });
+}
+
+TimedTrouble troubleOfVolumes(const api::ClusterView& view, const api::Pod& pod,
+                              const base::Sentence& missing) {
     const std::string word = api::printing::rowOf(pod).reason;
     if (!missing.empty()) return {{word, missing, {Cause::Data}}};
-    return {{word, {MAQUETA_TEXT("Trouble", "its volume is not attached")}},
+
+    const char* why = hasDiskOnOtherNode(view, pod)
+                          ? MAQUETA_TEXT("Trouble", "its disk is still attached to another node")
+                          : MAQUETA_TEXT("Trouble", "its volume is not attached");
+    return {{word, {why}},
             (pod.status.startTime ? *pod.status.startTime : pod.meta.creationTime) +
                 volumePatience};
 }
@@ -458,7 +478,7 @@ TimedTrouble ownTroubleOf(const PodEvidence& evidence, const api::Pod& pod, cons
         return {{api::printing::rowOf(pod).reason,
                  plainVerdict(disruption->reason, disruption->message)}};
     if (known.look == PodLook::Starting && !known.obstacle.empty())
-        return troubleOfVolumes(pod, missing);
+        return troubleOfVolumes(evidence.root, pod, missing);
     TimedTrouble found = troubleOfContainers(evidence, pod);
     if (failed && found.trouble.empty()) return {{"Failed", plainVerdict({}, {})}};
     if (found.trouble.empty()) return {troubleOfResize(pod)};

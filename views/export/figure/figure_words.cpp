@@ -286,18 +286,21 @@ QString applicationTitle(const application::Graph& graph, const QString& source)
                        "dev(elopment)?|generic|helm|install|overlays?|prod(uction)?|release|src|"
                        "staging|ya?mls?)$)| "),
         QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression ending(QStringLiteral(R"(\.([a-z]{2,7}|YA?ML|JSON)$)"));
+
     // Such a name says nothing of the application, and neither does one of several.
     QString name =
-        source.contains(", ") ? QString() : QFileInfo(source).completeBaseName().remove("example:");
+        source.contains(", ") ? QString() : QString(source).remove(ending).remove("example:");
     if (name.isEmpty() || name.contains(anyFile)) name = nameInLabels(graph);
     if (const auto names = namespacesIn(graph);
         name.isEmpty() && names.size() == 1 && names.front() != "default")
         name = toQString(names.front());
     QStringList words = name.replace('_', '-').split('-', Qt::SkipEmptyParts);
     // Capitals within a name follow no rule.
-    static const QStringList products{"GitHub",        "GitLab",     "JupyterHub", "MariaDB",
-                                      "MinIO",         "MongoDB",    "MySQL",      "OpenSearch",
-                                      "OpenTelemetry", "PostgreSQL", "RabbitMQ",   "WordPress"};
+    static const QStringList products{
+        "API",   "AWS",        "AKS",           "EKS",        "GKE",      "Go",       "gRPC",
+        "in",    "GitHub",     "GitLab",        "JupyterHub", "MariaDB",  "MinIO",    "MongoDB",
+        "MySQL", "OpenSearch", "OpenTelemetry", "PostgreSQL", "RabbitMQ", "WordPress"};
     for (QString& word : words)
         if (const auto known = std::ranges::find(
                 products, word, [](const QString& each) { return each.toLower(); });

@@ -19,6 +19,16 @@ diagram::Point pageOf(LiveRoom room) {
     return room == LiveRoom::Film ? roomInFilm : roomOnSlide - forBadgesAndRemark;
 }
 
+// The letters of a figure stay between their own size and about that of the caption.
+QSize gifSizeFor(const diagram::Board& figure) {
+    constexpr double highest = 620, largestScale = 1.3;
+    const QSize around = usualFilmSize - QSize(int(roomInFilm.x), int(roomInFilm.y));
+    const double scale = std::clamp(
+        std::min(roomInFilm.x / figure.bounds.w, highest / figure.bounds.h), 1.0, largestScale);
+    const QSize size = (toQt(figure.bounds).size() * scale).toSize() + around;
+    return size.expandedTo({usualFilmSize.width(), 0}).boundedTo(3 * usualFilmSize);
+}
+
 QSize filmSizeFor(const diagram::Board& figure) {
     constexpr double leastScale = 0.85, mostGrowth = 2;
     const double excess = std::max(figure.bounds.w / roomInFilm.x, figure.bounds.h / roomInFilm.y);
@@ -34,7 +44,8 @@ Frame liveFigureFrame(const Frame& frame, FigureOptions figure, LiveRoom room) {
     Frame still = figureFrame(frame, {.subject = cluster::Subject::Application, .figure = figure});
 
     diagram::LayoutOptions layout = still.options();
-    if (layout.sideFile->layout.empty() && layout.arrangement.empty()) {
+    if (room != LiveRoom::Document && layout.sideFile->layout.empty() &&
+        layout.arrangement.empty()) {
         layout.fillsPage = room != LiveRoom::Panel;
         layout.pageWidth = pageOf(room).x;
         layout.pageHeight = pageOf(room).y;
@@ -56,14 +67,18 @@ std::shared_ptr<const diagram::Board> liveBoardOf(const Frame& still,
     return std::make_shared<const diagram::Board>(diagram::asLiveFigure(std::move(figure), layout));
 }
 
-void fixLiveFigure(const Frame& frame, PictureOptions& options) {
+void fixLiveFigure(const Frame& frame, PictureOptions& options, PictureFormat format) {
     if (!options.liveFigure) return;
 
-    const auto board = liveBoardOf(liveFigureFrame(
-        frame, *options.liveFigure, options.isOwnFigure() ? LiveRoom::Panel : LiveRoom::Film));
-    if (options.film && options.size.isEmpty())
-        options.size = board ? filmSizeFor(*board) : usualFilmSize;
+    const bool takesAnySize = options.film && options.size.isEmpty();
+    LiveRoom room = options.isOwnFigure() ? LiveRoom::Panel : LiveRoom::Film;
+    if (takesAnySize && format == PictureFormat::Gif) room = LiveRoom::Document;
+
+    const auto board = liveBoardOf(liveFigureFrame(frame, *options.liveFigure, room));
+    if (takesAnySize) options.size = usualFilmSize;
     if (!board) return;
+    if (takesAnySize)
+        options.size = room == LiveRoom::Document ? gifSizeFor(*board) : filmSizeFor(*board);
 
     diagram::Board figure = *board;
     figure.stateless = options.liveFigure->stateless;

@@ -3,11 +3,13 @@
 #pragma once
 
 #include "views/canvas/frame.h"
+#include "views/export/picture_format.h"
 #include "views/export/picture_options.h"
 
 namespace maqueta::views {
 
-enum class LiveRoom : std::uint8_t { Film, Panel, Presented }; // A panel is a storyboard's.
+// A panel is a storyboard's. A document has the still figure, whatever its height.
+enum class LiveRoom : std::uint8_t { Film, Panel, Presented, Document };
 
 // Returns what liveBoardOf() needs. A layout that the user has corrected stays as it is. Otherwise
 // the figure takes the shape of its room.
@@ -18,7 +20,8 @@ bool canBePresented(const diagram::Board& figure);
 std::shared_ptr<const diagram::Board> liveBoardOf(const Frame& still,
                                                   const std::atomic<bool>* stop = nullptr);
 
-// Sets PictureOptions::liveBoard, and gives a film without a size one in which it can be read.
-void fixLiveFigure(const Frame& frame, PictureOptions& options);
+// Sets PictureOptions::liveBoard, and gives a film without a size one in which it can be read. A
+// GIF then has the figure of a document, because it goes into one.
+void fixLiveFigure(const Frame& frame, PictureOptions& options, PictureFormat format);
 
 } // namespace maqueta::views
