@@ -25,7 +25,7 @@ std::unique_ptr<Player> openAtOnce(document::Document document,
                                    const document::Progress& progress,
                                    sim::Duration longRun = document::longRun);
 
-inline constexpr sim::Duration worthOneReplay = sim::minutes(15);
+inline constexpr sim::Duration worthOneReplay = sim::minutes(2);
 
 // Like openPlayer(), but it replays a run of some length only once. The rows of earlier actions
 // then have no verdicts of their own time, which no export shows.

@@ -142,11 +142,11 @@ void noteDirectAction(Story& story, const Beat& beat, Goal goal) {
 
 } // namespace
 
-bool hasWorkload(const std::vector<WorkloadId>& all, const WorkloadId& workload) {
+bool hasWorkload(const WorkloadIds& all, const WorkloadId& workload) {
     return std::ranges::any_of(all, [&](const WorkloadId& each) { return isSame(each, workload); });
 }
 
-void addWorkload(std::vector<WorkloadId>& all, WorkloadId workload) {
+void addWorkload(WorkloadIds& all, WorkloadId workload) {
     constexpr std::size_t mostWorkloads = 200;
     if (all.size() < mostWorkloads && !hasWorkload(all, workload))
         all.push_back(std::move(workload));

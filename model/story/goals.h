@@ -16,8 +16,8 @@ std::optional<Goal> goalOfDirectAction(const cluster::Beat& beat);
 // Updates the story's goal, effect, answer, workloads and machines from one of its beats.
 void refineGoal(Story& story, const cluster::Beat& beat);
 
-bool hasWorkload(const std::vector<WorkloadId>& all, const WorkloadId& workload);
+bool hasWorkload(const WorkloadIds& all, const WorkloadId& workload);
 // Does nothing if the list already has the workload, or has 200 entries.
-void addWorkload(std::vector<WorkloadId>& all, WorkloadId workload);
+void addWorkload(WorkloadIds& all, WorkloadId workload);
 
 } // namespace maqueta::story

@@ -81,7 +81,7 @@ bool supersedes(const Story& newer, const Story& older) {
     if (Goals(Request, Resize).has(older.goal)) return writesSameObject(newer, older);
 
     return Goals(Load, Program).has(older.goal) && newer.goal == older.goal &&
-           newer.workloads == older.workloads &&
+           std::ranges::equal(newer.workloads, older.workloads) &&
            newer.action->get(field::name) == older.action->get(field::name);
 }
 
@@ -121,7 +121,9 @@ std::optional<Story> whatRemainsOf(const Story& older, const Story& newer) {
         return {};
 
     Story rest = older;
-    std::erase_if(rest.workloads, isAskedAnew);
+    rest.workloads = {};
+    for (const WorkloadId& workload : older.workloads)
+        if (!isAskedAnew(workload)) rest.workloads.push_back(workload);
     rest.superseded = ends || rest.workloads.empty();
     rest.isUndone = stepAt(newer, Milestone::Snapshot) && older.answer && !older.steps.empty();
     return rest;

@@ -7,6 +7,7 @@
 
 #include "api/view/object_id.h"
 #include "base/sentence.h"
+#include "picture/shared_list.h"
 #include "story/saved_stories.h"
 #include "trace/trace.h"
 
@@ -100,6 +101,8 @@ enum class Milestone : std::uint8_t {
 // The kind is empty if only a container of the workload is left. isSame() then matches any kind.
 using WorkloadId = api::ObjectId;
 bool isSame(const WorkloadId& one, const WorkloadId& other);
+// Each beat copies its story, and the copies share these lists.
+using WorkloadIds = cluster::SharedList<WorkloadId>;
 
 // The name of a pod, or of another object whose kind is clear from the context.
 struct Named {
@@ -163,13 +166,13 @@ struct Tally {
     std::optional<sim::Time> leader = {}, scheduler = {}, controllerManager = {}, processBack = {};
     std::optional<sim::Time> lastPodReady = {}, lastPodEnded = {}, lastPodDeleted = {},
                              lastRestart = {};
-    BeatRef lastScale = {}; // The Deployment controller's last change of a ReplicaSet.
-    Named lastReady = {};   // The pod that became Ready last.
-    Named ownerless = {};   // A pod that was deleted, and that nobody replaces.
-    std::vector<WorkloadId> touched = {}; // Workloads whose pods were created or deleted.
-    std::string registered = {};          // A node that has registered as a new Node.
+    BeatRef lastScale = {};      // The Deployment controller's last change of a ReplicaSet.
+    Named lastReady = {};        // The pod that became Ready last.
+    Named ownerless = {};        // A pod that was deleted, and that nobody replaces.
+    WorkloadIds touched = {};    // Workloads whose pods were created or deleted.
+    std::string registered = {}; // A node that has registered as a new Node.
     // Workloads whose containers were stopped because etcd no longer had their pods.
-    std::vector<WorkloadId> orphans = {};
+    WorkloadIds orphans = {};
     BeatRef emptied = {}; // A member of etcd has begun a cluster without any record.
 };
 
@@ -206,7 +209,7 @@ struct Story {
     BeatRef failure = {}; // Where a followed request failed.
     std::vector<std::shared_ptr<const Step>> steps = {}; // Their times never decrease.
     // The workloads that the action changes or takes pods from.
-    std::vector<WorkloadId> workloads = {};
+    WorkloadIds workloads = {};
     std::vector<Written> written = {}; // The first dozen.
     // The pod whose start the steps follow, and the pod that is removed.
     Named followed = {}, lost = {};

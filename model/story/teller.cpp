@@ -16,6 +16,7 @@
 #include "trace/beat_object.h"
 
 #include <algorithm>
+#include <deque>
 
 namespace maqueta::story {
 namespace {
@@ -375,15 +376,18 @@ void Teller::recall(Story& restore) {
     if (since.empty()) return;
     // What was deleted comes first, because its return is what people look for.
     const Step* deletion = nullptr;
+    std::deque<WorkloadId> workloads(restore.workloads.begin(), restore.workloads.end());
     for (const auto& change : since) {
         const WorkloadId& workload = change->ways.front().back().workload;
         if (workload.empty() || change->beat->kind == BeatKind::ObjectCreated) continue;
         const bool deletes = conditions::isDeletion(*change->beat);
         if (deletes) deletion = change.get();
         restore.undone.insert(restore.undone.begin(), change->beat);
-        restore.workloads.insert(deletes ? restore.workloads.begin() : restore.workloads.end(),
-                                 workload);
+        deletes ? workloads.push_front(workload) : workloads.push_back(workload);
     }
+    restore.workloads = {};
+    for (const WorkloadId& workload : workloads) restore.workloads.push_back(workload);
+
     Step changed = since.size() > 2 && deletion ? *deletion : *since.back();
     changed.milestone = Milestone::Changes;
     if (since.size() == 2)

@@ -21,7 +21,7 @@ constexpr double panelRecordWidth = 200, panelHead = 40, panelGutter = 4;
 
 // Those that stay on the node come first, because they are what a reader asks about.
 std::vector<story::WorkloadId> workloadsOfDrain(const story::Storyboard& board) {
-    std::vector<story::WorkloadId> all;
+    story::WorkloadIds all;
     const cluster::Picture& last = *board.panels.back().picture;
     const auto table = cluster::podTableOf(last);
     if (const std::int32_t node = last.machineIndex(cluster::objectName(board.story->cause()));
@@ -30,7 +30,7 @@ std::vector<story::WorkloadId> workloadsOfDrain(const story::Storyboard& board) 
             story::addWorkload(all, story::workloadOf(last.pods[pod]));
 
     for (const story::WorkloadId& id : board.story->tally.touched) story::addWorkload(all, id);
-    return all;
+    return {all.begin(), all.end()};
 }
 
 std::vector<story::WorkloadId> workloadsOfPanels(const story::Storyboard& board) {

@@ -106,10 +106,10 @@ Obstacle lostPods(const Story& story, const Picture& now) {
     }
 
     // A DaemonSet lacks a pod on every lost node, so the others say more.
-    std::vector<WorkloadId> inOrder(workloads.begin(), workloads.end());
-    std::stable_partition(inOrder.begin(), inOrder.end(), [](const WorkloadId& each) {
-        return !cluster::runsOnEachNode(each.kind);
-    });
+    WorkloadIds inOrder;
+    for (const bool isOnEachNode : {false, true})
+        for (const WorkloadId& each : workloads)
+            if (cluster::runsOnEachNode(each.kind) == isOnEachNode) inOrder.push_back(each);
 
     const Obstacle shortage = shortageAmong(now, inOrder);
     if (shortage && !shortage->isBlocked()) return shortage;

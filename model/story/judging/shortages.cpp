@@ -101,7 +101,7 @@ Verdict judgeShortage(const Picture& now, const Pods& pods) {
             .count = pods.serving};
 }
 
-Obstacle shortageAmong(const Picture& now, const std::vector<WorkloadId>& workloads) {
+Obstacle shortageAmong(const Picture& now, const WorkloadIds& workloads) {
     for (const WorkloadId& each : workloads)
         if (const Pods pods = podsOf(now, each); pods.lacks()) return judgeShortage(now, pods);
     return {};

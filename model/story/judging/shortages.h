@@ -20,7 +20,7 @@ Holdup holdupOf(const cluster::Picture& now, const Pods& pods);
 Verdict judgeShortage(const cluster::Picture& now, const Pods& pods);
 
 // Both judge the first workload that lacks pods, if there is one.
-Obstacle shortageAmong(const cluster::Picture& now, const std::vector<WorkloadId>& workloads);
+Obstacle shortageAmong(const cluster::Picture& now, const WorkloadIds& workloads);
 Obstacle anyShortage(const cluster::Picture& now);
 
 // A StatefulSet wants certain pods, and not just any number of them.

@@ -285,7 +285,7 @@ Sentence resultWhileFaultsRemain(const Story& story, const Picture& now) {
 Sentence whatRunsAgain(const Story& story, const Picture& now) {
     if (Sentence undone = whatWasUndone(story, now); !undone.empty()) return undone;
 
-    std::vector<WorkloadId> named = story.workloads;
+    WorkloadIds named = story.workloads;
     if (!story.followed.empty()) named.push_back(story.workload);
     for (const WorkloadId& each : named)
         if (const Pods pods = podsOf(now, each); pods.workload && pods.workload->lasts())

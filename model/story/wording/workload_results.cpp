@@ -203,7 +203,7 @@ Result ofRenaming(const Story& story, const Picture& now) {
             {MAQUETA_TEXT("Story", "Renamed")}};
 }
 
-Result ofSeveralWorkloads(const std::vector<WorkloadId>& ids, const Picture& now) {
+Result ofSeveralWorkloads(const WorkloadIds& ids, const Picture& now) {
     int serving = 0;
     bool gone = true;
     for (const WorkloadId& id : ids) {
