@@ -67,27 +67,48 @@ std::optional<Figure> layoutOfWorkloads(int workloads) {
                   {{"graph_ms", medianMs([&] { application::graphOf(manifests); })}}};
 }
 
-std::optional<Figure> exportOf(const std::vector<base::Json>& objects,
-                               const std::vector<std::string>& options, Lab& lab,
-                               const char* name = "application.svg") {
-    const platform::TemporaryFolder folder;
-    lab.error = "the application could not be exported";
-    if (!folder.isValid()) return {};
-    const std::string manifests = folder.filePath("application.yaml");
-    {
-        std::ofstream file(manifests, std::ios::binary);
-        for (const base::Json& object : objects) file << "---\n" << object.dump() << '\n';
-    }
-    std::vector<std::string> words{
-        "export", "--apply", manifests, "--subject", "application", "--to", folder.filePath(name)};
-    words.insert(words.end(), options.begin(), options.end());
+std::optional<Figure> timeOfCommand(const std::vector<std::string>& words, Lab& lab) {
     const auto seconds = medianOfFive([&]() -> std::optional<double> {
         const auto run = runOwnProgram(words);
         return run ? std::optional(run->seconds) : std::nullopt;
     });
-    if (!seconds) return {};
-    lab.error.clear();
-    return Figure{*seconds, "s"};
+    if (!seconds) lab.error = "maqueta " + words.front() + " has failed";
+    return seconds ? std::optional(Figure{*seconds, "s"}) : std::nullopt;
+}
+
+std::string manifestsFileOf(const std::vector<base::Json>& objects,
+                            const platform::TemporaryFolder& folder) {
+    std::string path = folder.filePath("application.yaml");
+    std::ofstream file(path, std::ios::binary);
+    for (const base::Json& object : objects) file << "---\n" << object.dump() << '\n';
+    return path;
+}
+
+std::optional<Figure> exportOf(const std::vector<base::Json>& objects,
+                               const std::vector<std::string>& options, Lab& lab,
+                               const char* name = "application.svg") {
+    const platform::TemporaryFolder folder;
+    if (!folder.isValid()) return {};
+
+    std::vector<std::string> words{"export",
+                                   "--apply",
+                                   manifestsFileOf(objects, folder),
+                                   "--subject",
+                                   "application",
+                                   "--to",
+                                   folder.filePath(name)};
+    words.insert(words.end(), options.begin(), options.end());
+    return timeOfCommand(words, lab);
+}
+
+std::optional<Figure> exportOfSaved(const std::vector<base::Json>& objects, const char* name,
+                                    Lab& lab) {
+    const platform::TemporaryFolder folder;
+    if (!folder.isValid()) return {};
+
+    const std::string saved = folder.filePath("run.maqueta");
+    runOwnProgram({"run", "--apply", manifestsFileOf(objects, folder), "--out", saved});
+    return timeOfCommand({"export", saved, "--to", folder.filePath(name)}, lab);
 }
 
 std::optional<Figure> slowerExportOf(const std::vector<base::Json>& objects, Lab& lab) {
@@ -194,6 +215,18 @@ std::optional<Figure> export1000(Lab& lab) {
 
 std::optional<Figure> exportLostWorker(Lab& lab) {
     return exportOf(seededApplication(12), {"--lose", "worker"}, lab, "application.gif");
+}
+
+std::optional<Figure> exportSaved(Lab& lab) {
+    return exportOfSaved(flatApplication(400, 1, 0), "run.svg", lab);
+}
+
+std::optional<Figure> exportManifests(Lab& lab) {
+    return exportOfSaved(flatApplication(400, 1, 0), "run.yaml", lab);
+}
+
+std::optional<Figure> startCommand(Lab& lab) {
+    return timeOfCommand({"--version"}, lab);
 }
 
 std::optional<Figure> exportTangle(Lab& lab) {
