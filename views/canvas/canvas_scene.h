@@ -57,6 +57,7 @@ public:
     // Returns null unless the subject is Application.
     const diagram::Board* board() const;
     bool isArranging() const { return boardZoom_.isArranging(); } // A newer board is coming.
+    bool isBoardLarge() const { return boardZoom_.isTooLargeToWaitFor(); }
     // The view shows this part of the scene. The line of workers stays at its foot.
     void setSeen(const QRectF& seen);
     const QRectF& seen() const { return seen_; }

@@ -28,13 +28,14 @@ public:
     // Call it when the scene begins or ceases to show a board.
     void reset();
     bool isArranging() const;
+    bool isTooLargeToWaitFor() const;
 
     double wider() const { return wider_; }
     double leastWords() const; // The smallest text size, as a multiple of the usual one.
 
 private:
     double wantedWords() const;
-    bool isTooLargeToWaitFor() const;
+
     diagram::ZoomedBoard current() const;
     void take(diagram::ZoomedBoard board);
 

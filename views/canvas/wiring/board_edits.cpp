@@ -11,6 +11,8 @@
 #include "views/style/texts.h"
 #include "views/style/trace_words.h"
 
+#include <QScopeGuard>
+
 #include <algorithm>
 
 namespace maqueta::views {
@@ -76,14 +78,33 @@ void BoardEdits::moveUnits(const CardMoves& moves) {
     Q_EMIT view().cardsMoved(moves);
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): Qt owns the queued call.
 void BoardEdits::tidyUp() {
-    if (!scene().board() || scene().board()->isLive) return;
+    if (!scene().board() || scene().board()->isLive || tidied_.valid()) return;
+
     diagram::LayoutOptions options = scene().frame().options();
     options.positions.clear();
+    const auto layOut = [options, picture = scene().frame().picture,
+                         graph = scene().board()->graph] {
+        return diagram::boardOf(picture.get(), options, graph).places;
+    };
+    if (!scene().isBoardLarge()) return moveAllTo(layOut());
+
+    tidied_ = std::async(std::launch::async, [this, layOut] {
+        const auto report = qScopeGuard([this] {
+            QMetaObject::invokeMethod(
+                this, [this] { moveAllTo(tidied_.get()); }, Qt::QueuedConnection);
+        });
+        return layOut();
+    });
+}
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
+
+void BoardEdits::moveAllTo(const Places& places) {
+    if (!scene().board() || scene().board()->isLive) return;
+
     CardMoves moves;
-    for (const auto& [key, at] :
-         diagram::boardOf(&scene().picture(), options, scene().board()->graph).places)
-        moves.append({toQString(key), toQt(at)});
+    for (const auto& [key, at] : places) moves.append({toQString(key), toQt(at)});
     moveUnits(moves);
     view().fit();
 }

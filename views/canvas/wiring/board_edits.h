@@ -10,6 +10,8 @@
 #include "sim/time.h"
 #include "views/canvas/wiring/board_editor.h"
 
+#include <future>
+
 namespace maqueta::views {
 
 struct EditAnswer;
@@ -39,6 +41,9 @@ protected:
     void carryOut(const application::Wire& wire) override;
 
 private:
+    using Places = std::map<std::string, diagram::Point>;
+
+    void moveAllTo(const Places& places);
     const application::Graph* graph() const; // Also in a view without a board. May be null.
     void report();
     void watchStructure();
@@ -50,8 +55,9 @@ private:
     sim::Time changedAt_;
     bool atRest_ = false;
     bool building_ = false;
-    application::Wire sent_;  // Sent, but not yet answered by the API.
-    application::Wire taken_; // Accepted, but not yet on the board.
+    application::Wire sent_;     // Sent, but not yet answered by the API.
+    application::Wire taken_;    // Accepted, but not yet on the board.
+    std::future<Places> tidied_; // Of a large board. Its destructor waits for the thread.
 };
 
 } // namespace maqueta::views
