@@ -73,21 +73,22 @@ WorkerLine workerLineOf(const cluster::Picture& picture, const LayoutOptions& op
                                             stripHeightInLine);
     };
     double room = width - 2 * lineInset + betweenStrips;
-    line.unseen = foldMachines(machines, {room, forCount, importance, widthOf}).size();
+    // A strip without room for the count of its pods would seem to have none. A usual one has it.
+    constexpr double forPodCount = 34;
+    const auto leastWidthOf = [&](std::uint32_t i) {
+        const double own = widthOf(i);
+        return own > usualStrip ? own + forPodCount : own;
+    };
+    line.unseen = foldMachines(machines, {room, forCount, importance, leastWidthOf}).size();
 
     std::vector<double> needed(machines.size());
-    std::ranges::transform(machines, needed.begin(), widthOf);
-    // A strip without room for the count of its pods would seem to have none.
-    for (const std::size_t mostShown : {8U, 0U}) {
-        std::vector<double> withPods = needed;
-        for (std::size_t i = 0; i < machines.size(); ++i)
-            withPods[i] +=
-                std::max(34.0, 6 + 11 * double(std::min(table->on(machines[i]).size(), mostShown)));
-        if (line.unseen > 0 || std::reduce(withPods.begin(), withPods.end()) > room) continue;
-
-        needed = std::move(withPods);
-        break;
-    }
+    std::ranges::transform(machines, needed.begin(), [&](std::uint32_t i) {
+        constexpr std::size_t mostShown = 8;
+        const auto pods = double(std::min(table->on(i).size(), mostShown));
+        return widthOf(i) + std::max(forPodCount, 6 + 11 * pods);
+    });
+    if (line.unseen > 0 || std::reduce(needed.begin(), needed.end()) > room)
+        std::ranges::transform(machines, needed.begin(), leastWidthOf);
 
     line.isNamed = line.unseen == 0 && name + std::max(withUsualMarks * double(machines.size()),
                                                        std::reduce(needed.begin(), needed.end())) <=

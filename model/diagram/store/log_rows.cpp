@@ -1,5 +1,6 @@
 // One row for each member of etcd: its machine, its role, and the end of its log.
 #include "base/strings.h"
+#include "diagram/machine/machine_facts.h"
 #include "diagram/store/store_draft.h"
 #include "picture/machine_state.h"
 #include "story/words.h"
@@ -17,7 +18,7 @@ using story::number;
 using cluster::LogCell;
 using cluster::LogColumn;
 
-constexpr double memberHeadWidth = 13.2, logCellGap = 0.35, copyLaneWidth = 1.6;
+constexpr double logCellGap = 0.35, copyLaneWidth = 1.6;
 
 struct PlacedColumn {
     const LogColumn* column = nullptr;
@@ -240,7 +241,16 @@ std::pair<base::Sentence, DrawnText::Style> roleOfMember(const cluster::ProcessP
     return {{MAQUETA_TEXT("Store", "follower, keeps a copy")}, softText};
 }
 
-void addMemberHead(StoreDraft& draft, std::size_t member, const Box& row) {
+// A long name takes room from the logs.
+double widthOfHeads(const StoreDraft& draft, const Box& rows) {
+    constexpr double usual = 13.2, besideName = 5.2;
+    double name = 0;
+    for (std::size_t member = 0; member < draft.store.members.size(); ++member)
+        name = std::max(name, machineNameWidth(hostOf(draft.machineOf(member).spec.name), 1));
+    return std::max(usual, std::min(name + besideName, 0.3 * rows.w));
+}
+
+void addMemberHead(StoreDraft& draft, std::size_t member, const Box& row, double memberHeadWidth) {
     const Box head =
         inset({row.x, row.y, memberHeadWidth, row.h}, 0.6, std::max(0.1, row.h / 2 - 2));
     const bool hasBadge =
@@ -263,6 +273,7 @@ void addMemberHead(StoreDraft& draft, std::size_t member, const Box& row) {
 } // namespace
 
 void addLogRows(StoreDraft& draft, const Box& rows) {
+    const double memberHeadWidth = widthOfHeads(draft, rows);
     const double left = rows.x + memberHeadWidth + 0.3, room = rows.right() - 0.5 - left;
     const std::vector<PlacedColumn> columns = placeLogColumns(draft, left, room);
     const Box heading{rows.x + 0.6, rows.y - 1.8, memberHeadWidth - 0.6, 1.6};
@@ -278,7 +289,7 @@ void addLogRows(StoreDraft& draft, const Box& rows) {
     Box row{rows.x, rows.y, rows.w, std::min(5.3, (rows.h + gap) / count - gap)};
     for (std::size_t member = 0; member < draft.store.members.size(); ++member) {
         draft.logRows.push_back({row});
-        addMemberHead(draft, member, row);
+        addMemberHead(draft, member, row, memberHeadWidth);
         addLog(
             draft, member, columns,
             inset({left, row.y, room - logCellGap, row.h}, 0, std::max(0.2, (row.h - 2.6) / 3.5)));

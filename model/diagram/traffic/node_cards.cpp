@@ -38,8 +38,8 @@ bool standsBelow(const TrafficDraft& draft, std::uint32_t index) {
 }
 
 enum CardClaim : std::uint8_t {
-    HasEndpoint = 1,
-    HasDns,
+    HasDns = 1,
+    HasEndpoint,
     HasMark,
     HasTrouble,
     AskedFor,

@@ -90,7 +90,11 @@ double openWidthOf(const ShapeSketch& sketch, const TrafficRecords& records, con
 
     const double wide = std::min(0.58 * room.w, widestOpen * words);
     const double narrow = std::min(wide, narrowestOpen * words);
-    return !allFitBeside(wide) && allFitBeside(narrow) ? narrow : wide;
+    if (!allFitBeside(narrow)) return wide;
+
+    double width = wide;
+    while (width > narrow && !allFitBeside(width)) width -= words;
+    return std::max(width, narrow);
 }
 
 ScrolledList addInPages(ShapeSketch& sketch, const ServiceBand& band, Box room) {
