@@ -1,8 +1,11 @@
 #include "app/input/repository.h"
 
+#include "api/view/manifests.h"
 #include "app/input/folder_sources.h"
+#include "app/input/missing_charts.h"
 #include "app/input/variants.h"
 #include "app/platform/files.h"
+#include "app/platform/paths.h"
 #include "base/bytes/encoding.h"
 #include "base/strings.h"
 #include "base/utf8.h"
@@ -29,6 +32,26 @@ std::set<std::filesystem::path> plainFilesIn(const std::filesystem::path& kustom
     return files;
 }
 
+std::set<std::string> workloadNamesIn(std::span<const ManifestSource> sources) {
+    std::set<std::string> names;
+    for (const ManifestSource& source : sources)
+        for (const manifest::ManifestObject& object : source.objects)
+            if (const api::ObjectId id = api::idOf(object.json); api::info(id.kind).hasPods())
+                names.insert(id.name);
+    return names;
+}
+
+// Those are drawn as parts of the charts that depend on them.
+void eraseDependencies(std::vector<std::filesystem::path>& folders) {
+    std::set<std::filesystem::path> dependencies;
+    for (const std::filesystem::path& folder : folders)
+        for (const Dependency& each : missingDependenciesOf(folder))
+            if (!each.folder.empty()) dependencies.insert(platform::realPath(each.folder));
+    std::erase_if(folders, [&](const auto& folder) {
+        return dependencies.contains(platform::realPath(folder));
+    });
+}
+
 class RepositoryReader {
 public:
     RepositoryReader(const ReadPath& read, ManifestInput& input) : read_(read), input_(input) {}
@@ -52,6 +75,8 @@ public:
     }
 
     void buildFolders(std::vector<std::filesystem::path> folders) {
+        eraseDependencies(folders);
+
         // Overlays repeat their base, so that one must not fall beyond the limit.
         std::ranges::stable_sort(folders, {},
                                  [](const auto& folder) { return folder.filename() != "base"; });
@@ -62,20 +87,27 @@ public:
                 warn(manifest::mustBeBuilt(manifest::folderKind(folders[i])), folders[i]);
     }
 
-    // A kustomization may need a file that is kept out of the repository. Where nothing else has a
-    // workload, its plain files are better than no picture.
+    // A kustomization may need a file that is kept out of the repository. Its plain files are
+    // better than a picture without its workloads. An overlay only patches those of its base.
     void readUnbuilt() {
-        if (std::ranges::any_of(sources_, hasWorkload)) return;
-
-        for (const std::filesystem::path& folder : unbuilt_) {
+        for (const std::filesystem::path& folder : std::exchange(unbuilt_, {})) {
             if (manifest::folderKind(folder) != manifest::FolderKind::Kustomization) continue;
 
-            warn({MAQUETA_TEXT(
-                     "Refusals",
-                     "this kustomization cannot be built, so its files are read as they are")},
-                 folder);
+            const std::set<std::string> known = workloadNamesIn(sources_);
+            const std::size_t before = sources_.size();
             for (const std::filesystem::path& file : plainFilesIn(folder))
                 add(file, file.parent_path());
+
+            const std::set<std::string> own = workloadNamesIn(std::span(sources_).subspan(before));
+            if (own.empty() || std::ranges::any_of(own, [&](const std::string& name) {
+                    return known.contains(name);
+                }))
+                sources_.resize(before);
+            else
+                warn({MAQUETA_TEXT(
+                         "Refusals",
+                         "this kustomization cannot be built, so its files are read as they are")},
+                     folder);
         }
     }
 

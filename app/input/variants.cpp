@@ -34,12 +34,18 @@ std::string namespaceOf(const ManifestSource& source) {
     return first;
 }
 
+bool hasWorkload(const ManifestSource& source) {
+    return std::ranges::any_of(source.objects, [](const manifest::ManifestObject& object) {
+        return api::info(api::idOf(object.json).kind).hasPods();
+    });
+}
+
 // A repository may bring what its cluster needs, such as an ingress controller.
 bool isAddOn(const ManifestSource& source) {
     return base::isListed(
         namespaceOf(source),
         "argocd cert-manager external-secrets flux-system ingress-nginx istio-system kube-system "
-        "kubernetes-dashboard local-path-storage metallb-system");
+        "kubernetes-dashboard local-path-storage metallb-system sealed-secrets");
 }
 
 // The files of a folder, or one of its subfolders with all that is chosen within it.
@@ -418,12 +424,6 @@ private:
 };
 
 } // namespace
-
-bool hasWorkload(const ManifestSource& source) {
-    return std::ranges::any_of(source.objects, [](const manifest::ManifestObject& object) {
-        return api::info(api::idOf(object.json).kind).hasPods();
-    });
-}
 
 std::string lastNameOf(const std::filesystem::path& path) {
     const Folder whole = Folder(platform::wholePath(path.string())).lexically_normal();

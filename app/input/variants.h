@@ -18,8 +18,6 @@ struct ManifestSource {
     std::set<std::string> images = {}; // Their names. chooseVariants() fills them in.
 };
 
-bool hasWorkload(const ManifestSource& source);
-
 // Folders side by side that define the same workload, or put different ones behind one Service. Or
 // files side by side that define two of the same workloads.
 struct Variants {

@@ -44,12 +44,20 @@ Needs needsOf(const std::vector<manifest::ManifestObject>& objects) {
 
 // The model knows what these two make: a disk for one node, and a share for many.
 std::string provisionerFor(const std::vector<manifest::ManifestObject>& objects) {
-    const bool needsShare =
-        std::ranges::any_of(objects, [](const manifest::ManifestObject& object) {
-            return std::ranges::any_of(
-                api::Located{object.json}.all("spec.accessModes"),
-                [](const api::Located& mode) { return mode.text() == "ReadWriteMany"; });
-        });
+    std::set<api::ObjectId> mounted;
+    bool needsShare = false;
+    for (const manifest::ManifestObject& object : objects) {
+        const api::Located manifest{object.json};
+        for (const api::Located& mode : manifest.all("spec.accessModes"))
+            needsShare |= mode.text() == "ReadWriteMany";
+
+        // Pods on one machine can share a disk, but these will be spread.
+        const base::Json& replicas = manifest.at("spec.replicas").value;
+        for (const api::Located& claim :
+             api::templateOf(object.json).all("spec.volumes.persistentVolumeClaim.claimName"))
+            needsShare |= !mounted.insert({"", api::idOf(object.json).ns, claim.text()}).second ||
+                          (replicas.is_number() && replicas > 1);
+    }
     return needsShare ? "efs.csi.aws.com" : "ebs.csi.aws.com";
 }
 

@@ -192,6 +192,25 @@ private Q_SLOTS:
         QCOMPARE(callsIn("mill.json"), "ant>grain? bee>bags? cow>MONGO_URI?");
     }
 
+    void theSourcesNameTheVariablesOfAWholeSecret() {
+        const QByteArray whole = "envFrom: [{secretRef: {name: own}}],";
+        writeIn("dairy/all.yaml", workload("ant", {}, whole) + workload("bee", {}, whole) +
+                                      workload("churn", "mongo:8"));
+        writeIn("dairy/ant/main.js", "connect(process.env.MONGO_URI)\n");
+
+        draw("--apply dairy --no-state --to dairy.json");
+        QCOMPARE(callsIn("dairy.json"), "ant>churn?@ant/main.js:1");
+    }
+
+    void twoPortsOfAnOutsideHostAreTwoStores() {
+        write("home.yaml",
+              workload("ant", {}, variable("A", "mysql://Home.example.com:3306")) +
+                  workload("bee", {}, variable("A", "mongodb://home.example.com:27017")));
+
+        draw("--apply home.yaml --no-state --to home.json");
+        QCOMPARE(callsIn("home.json"), "ant>home.example.com:3306 bee>home.example.com:27017");
+    }
+
     void anAddressForBrowsersIsNoCallUnlessAProxyHasIt() {
         const QByteArray knows =
             "ports: [{containerPort: 80}]," + variable("FRONTEND_URL", "http://pages:80");

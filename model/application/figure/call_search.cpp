@@ -108,7 +108,7 @@ bool isCustomVersion(std::string_view apiVersion) {
 
 } // namespace
 
-CallSearch::CallSearch(const Graph& graph) : graph_(graph), names_(graph) {
+CallSearch::CallSearch(const Graph& graph) : graph_(graph), names_(graph), stores_(graph) {
     for (const Node& node : graph.nodes) {
         if (node.as<Service>()) services_.emplace(node.id.name, node.id);
         if (!node.as<Workload>()) continue;
@@ -134,6 +134,9 @@ CallSearch::CallSearch(const Graph& graph) : graph_(graph), names_(graph) {
 
 void CallSearch::noteMissingKeys(const Node& workload) {
     if (!workload.manifest) return;
+
+    for (const api::Located& container : api::containersOf(*workload.manifest))
+        if (!container.all("envFrom.secretRef").empty()) takeWholeSecrets_.insert(workload.id);
 
     for (const api::Reference& reference : api::referencesOf(*workload.manifest)) {
         const Node* source =
@@ -198,6 +201,24 @@ void CallSearch::readSharedKeys(std::string_view line, FoundCall find) {
         }
 }
 
+void CallSearch::readStoreVariables(std::string_view line, const FoundCall& find) {
+    constexpr std::string_view letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_";
+    for (std::size_t at = line.find_first_of(letters); at != line.npos;) {
+        const std::size_t end = line.find_first_not_of(letters, at);
+        const std::string key(line.substr(at, end - at));
+        at = line.find_first_of(letters, end);
+        if (!key.contains('_') || !namesStore(key) ||
+            hasServer(find.from, outsideServerAt({}, 0, key)))
+            continue;
+
+        if (std::optional<FoundCall> call = stores_.callBy(find.from, key)) {
+            call->file = find.file;
+            call->line = find.line;
+            add(*std::move(call));
+        }
+    }
+}
+
 // The graph has the calls of Kubernetes' own kinds already.
 void CallSearch::readCustomObjects(std::string_view text, FoundCall find) {
     for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end + 1) {
@@ -227,6 +248,7 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
             headingIndent = indent;
         }
         if (hasOwner) readSharedKeys(line, find);
+        if (hasOwner && takeWholeSecrets_.contains(find.from)) readStoreVariables(line, find);
         readLine(line, find);
     }
 }
@@ -243,6 +265,7 @@ ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port,
     if (port == 0 || found == listeners_.end() || found->second.size() != 1) return {};
 
     server = *found->second.begin();
+    if (server.ns != caller.ns) return {};
     if (const Node& store = *graph_.find(server); isKnownStore(store))
         return hasServer(caller, isQueue(store) ? Outside::Queue : Outside::Store) ? ObjectId()
                                                                                    : server;

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "application/figure/found_calls.h"
+#include "application/figure/store_guesses.h"
 #include "application/figure/workload_names.h"
 #include "application/graph.h"
 
@@ -30,6 +31,7 @@ private:
     void readCustomObjects(std::string_view text, FoundCall find);
     void readMissingKeys(std::string_view text, FoundCall find);
     void readSharedKeys(std::string_view line, FoundCall find);
+    void readStoreVariables(std::string_view line, const FoundCall& find);
 
     ObjectId serviceAt(std::string_view host, const ObjectId& caller) const;
     ObjectId workloadAt(std::string_view host, std::int32_t port, const ObjectId& caller) const;
@@ -50,6 +52,8 @@ private:
     std::map<ObjectId, std::set<std::pair<std::string, ObjectId>>> sharedKeys_;
     OutsideNames outside_;
     WorkloadNames names_;
+    StoreGuesser stores_;
+    std::set<ObjectId> takeWholeSecrets_; // Their manifests do not name their variables.
     std::map<std::int32_t, std::set<ObjectId>> listeners_;        // By port.
     std::map<std::pair<std::string, ObjectId>, FoundCall> finds_; // By caller or file, and target.
 };

@@ -11,6 +11,18 @@
 namespace maqueta::application {
 namespace {
 
+// An empty product, as that of DB_HOST, is any database, and no cache.
+bool mayBeSame(std::string_view product, std::string_view other) {
+    if (!product.empty() && !other.empty()) return product == other;
+
+    const std::string_view known = product.empty() ? other : product;
+    return known.empty() || base::isListed(known, "mongodb mysql postgres sqlserver");
+}
+
+bool mayBeMeantBy(std::string_view product, const Node& store) {
+    return mayBeSame(product, productOf(store)) && (!productOf(store).empty() || !isQueue(store));
+}
+
 // Such a value turns the store off, or keeps it inside the program.
 bool namesNoServer(const api::Located& variable) {
     const std::string value = variable.text("value");
@@ -19,113 +31,120 @@ bool namesNoServer(const api::Located& variable) {
             value.contains("localhost") || value.contains("127.0.0.1"));
 }
 
-// DB_ADAPTER_URL names a program of the application, and no store.
-bool namesStore(const std::string& key) {
-    if (outsideServerAt({}, 0, key) == Outside::No || !finding::namesServer(key)) return false;
-
-    const std::string lower = base::lowerCase(key);
-    std::vector<std::string_view> words = base::wordsOf(lower, "_-.");
-    std::erase_if(words, [](std::string_view word) {
-        return base::isListed(word, "bootstrap connection") || finding::namesServer(word);
-    });
-    return !words.empty() &&
-           (words.back() == "string" || outsideServerAt({}, 0, words.back()) != Outside::No);
-}
-
-// A key without a product, such as DB_HOST, means a database and no cache.
-bool mayBeMeantBy(std::string_view product, const Node& store) {
-    if (!product.empty()) return productOf(store) == product;
-    return !isQueue(store) && !base::isListed(productOf(store), "redis elasticsearch zookeeper");
-}
-
-class StoreGuesser {
-public:
-    explicit StoreGuesser(const Graph& graph) : graph_(graph) {
-        for (const Node& node : graph.nodes)
-            if (node.podLabels() && isKnownStore(node)) stores_.push_back(&node);
-        for (const Edge& edge : graph.edges) {
-            if (edge.type == EdgeType::Selects || edge.type == EdgeType::Calls)
-                targets_[edge.from].push_back(edge.to);
-            if (edge.type == EdgeType::Uses) ++users_[edge.to];
-        }
-        for (const Problem& problem : graph.problems)
-            if (problem.target.kind == "Service") callsUnknown_.insert(problem.object);
-    }
-
-    void follow(const Node& workload, std::vector<FoundCall>& calls) {
-        if (callsUnknown_.contains(workload.id)) return;
-
-        for (const std::string& key : variablesOf(workload)) {
-
-            const std::string_view product = productIn(key);
-            if (callsSuch(workload.id, product)) continue;
-
-            std::vector<const Node*> meant = stores_;
-            std::erase_if(meant, [&](const Node* store) { return !mayBeMeantBy(product, *store); });
-            if (meant.size() == 1) calls.push_back({.from = workload.id, .to = meant.front()->id});
-            if (meant.empty())
-                calls.push_back({.from = workload.id,
-                                 .to = externalId(key),
-                                 .outside = outsideServerAt({}, 0, key)});
-        }
-    }
-
-private:
-    // Settings that others take too may be meant for them. Each product is named once.
-    std::vector<std::string> variablesOf(const Node& workload) {
-        std::vector<std::string> keys;
-        for (const api::Located& container : api::containersOf(*workload.manifest)) {
-            for (const api::Located& variable : container.all("env"))
-                if (!namesNoServer(variable)) keys.push_back(variable.text("name"));
-
-            for (const api::Located& name : container.all("envFrom.secretRef.name"))
-                if (const Node* secret = graph_.find({"Secret", workload.id.ns, name.text()});
-                    secret && secret->as<Data>() && users_[secret->id] == 1)
-                    std::ranges::copy(secret->as<Data>()->keys, std::back_inserter(keys));
-        }
-
-        std::set<std::string_view> products;
-        std::erase_if(keys, [&](const std::string& key) {
-            return !namesStore(key) || !products.insert(productIn(key)).second;
-        });
-        if (hasDatabase(products))
-            std::erase_if(keys, [](const std::string& key) { return productIn(key).empty(); });
-        return keys;
-    }
-
-    static bool hasDatabase(const std::set<std::string_view>& products) {
-        return std::ranges::any_of(products, [](std::string_view product) {
-            return base::isListed(product, "mongodb mysql postgres sqlserver");
-        });
-    }
-
-    // A target without pods may be any server.
-    bool callsSuch(const ObjectId& caller, std::string_view product) {
-        const auto isSuch = [&](const ObjectId& id) {
-            const Node& node = *graph_.find(id);
-            return isKnownStore(node) && (!node.podLabels() || mayBeMeantBy(product, node));
-        };
-        return std::ranges::any_of(targets_[caller], [&](const ObjectId& called) {
-            if (called.kind != "Service") return isSuch(called);
-            return targets_[called].empty() || std::ranges::any_of(targets_[called], isSuch);
-        });
-    }
-
-    const Graph& graph_;
-    std::vector<const Node*> stores_;
-    std::map<ObjectId, std::vector<ObjectId>> targets_; // What each calls or selects.
-    std::map<ObjectId, int> users_;
-    std::set<ObjectId> callsUnknown_; // Their address may be that of the store.
+struct StoreVariable {
+    std::string key;
+    std::string secret; // Its name, if the value comes from one.
 };
+
+// A Secret that others take whole too may be meant for them. Keys with a product come first.
+std::vector<StoreVariable> storeVariablesOf(const Node& workload, const Graph& graph,
+                                            const std::map<ObjectId, int>& users) {
+    std::vector<StoreVariable> all;
+    for (const api::Located& container : api::containersOf(*workload.manifest)) {
+        for (const api::Located& variable : container.all("env"))
+            if (!namesNoServer(variable))
+                all.push_back(
+                    {variable.text("name"), variable.text("valueFrom.secretKeyRef.name")});
+
+        for (const api::Located& name : container.all("envFrom.secretRef.name")) {
+            const Node* secret = graph.find({"Secret", workload.id.ns, name.text()});
+            if (!secret || !secret->as<Data>() || users.at(secret->id) > 1) continue;
+            for (const std::string& key : secret->as<Data>()->keys)
+                all.push_back({key, name.text()});
+        }
+    }
+
+    std::erase_if(all, [](const StoreVariable& each) { return !namesStore(each.key); });
+    std::ranges::stable_sort(all, {},
+                             [](const StoreVariable& each) { return productIn(each.key).empty(); });
+    return all;
+}
 
 } // namespace
 
-std::vector<FoundCall> callsOfStoreVariables(const Graph& graph) {
-    std::vector<FoundCall> calls;
-    StoreGuesser guesser(graph);
+bool namesStore(std::string_view key) {
+    const std::string lower = base::lowerCase(key);
+    if (lower.starts_with("connectionstrings_"))
+        return true; // .NET keeps those of its stores there.
+    if (outsideServerAt({}, 0, key) == Outside::No || !finding::namesServer(key)) return false;
+
+    std::vector<std::string_view> words = base::wordsOf(lower, "_-.");
+    std::erase_if(words, [](std::string_view word) {
+        return base::isListed(word, "bootstrap connection string") || finding::namesServer(word);
+    });
+    return !words.empty() && outsideServerAt({}, 0, words.back()) != Outside::No;
+}
+
+StoreGuesser::StoreGuesser(const Graph& graph) : graph_(graph) {
     for (const Node& node : graph.nodes)
-        if (node.as<Workload>() && !isKnownStore(node) && !isMonitor(node))
-            guesser.follow(node, calls);
+        if (node.podLabels() && isKnownStore(node)) stores_.push_back(&node);
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Selects || edge.type == EdgeType::Calls)
+            targets_[edge.from].push_back(edge.to);
+
+    for (const Problem& problem : graph.problems)
+        if (problem.target.kind == "Service")
+            others_[problem.object].insert(productIn(problem.target.name));
+}
+
+std::optional<FoundCall> StoreGuesser::callBy(const ObjectId& workload, const std::string& key) {
+    const std::string_view product = productIn(key);
+    if (callsSuch(workload, product)) return {};
+    others_[workload].insert(product);
+
+    std::vector<const Node*> meant = stores_;
+    std::erase_if(meant, [&](const Node* store) { return !mayBeMeantBy(product, *store); });
+    if (meant.size() > 1) return {};
+    if (meant.size() == 1) return FoundCall{.from = workload, .to = meant.front()->id};
+
+    const bool isQueue = outsideServerAt({}, 0, key) == Outside::Queue;
+    return FoundCall{.from = workload,
+                     .to = externalId(key),
+                     .outside = isQueue ? Outside::Queue : Outside::Store};
+}
+
+// A Service without pods may be any server.
+bool StoreGuesser::callsSuch(const ObjectId& caller, std::string_view product) {
+    const auto isSuch = [&](const ObjectId& id) {
+        const Node& node = *graph_.find(id);
+        const bool isUnknown = !node.podLabels() && productOf(node).empty();
+        return isKnownStore(node) && (isUnknown || mayBeMeantBy(product, node));
+    };
+    const auto leadsToSuch = [&](const ObjectId& called) {
+        if (called.kind != "Service") return isSuch(called);
+        return targets_[called].empty() || std::ranges::any_of(targets_[called], isSuch);
+    };
+    return std::ranges::any_of(targets_[caller], leadsToSuch) ||
+           std::ranges::any_of(others_[caller], std::bind_front(mayBeSame, product));
+}
+
+std::vector<FoundCall> callsOfStoreVariables(const Graph& graph) {
+    std::map<ObjectId, int> users;
+    for (const Node& node : graph.nodes) users[node.id] = 0;
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Uses) ++users[edge.to];
+
+    std::vector<std::pair<FoundCall, StoreVariable>> found;
+    std::map<std::string, std::set<std::string>> secretsOfKey;
+    StoreGuesser guesser(graph);
+    for (const Node& node : graph.nodes) {
+        if (!node.as<Workload>() || isKnownStore(node) || isMonitor(node)) continue;
+
+        for (const StoreVariable& variable : storeVariablesOf(node, graph, users))
+            if (const auto call = guesser.callBy(node.id, variable.key)) {
+                found.emplace_back(*call, variable);
+                secretsOfKey[variable.key].insert(variable.secret);
+            }
+    }
+
+    // One key with values from several Secrets means several servers.
+    std::vector<FoundCall> calls;
+    for (auto& [call, variable] : found) {
+        const bool isOneOfSeveral =
+            secretsOfKey[variable.key].size() > 1 && !variable.secret.empty();
+        if (call.outside != Outside::No && isOneOfSeveral) call.to = externalId(variable.secret);
+        calls.push_back(std::move(call));
+    }
     return calls;
 }
 

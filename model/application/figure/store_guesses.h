@@ -6,8 +6,29 @@
 
 namespace maqueta::application {
 
-// Returns a call for each variable such as DATABASE_URL or REDIS_HOST whose workload calls no such
-// server. It leads to the only one of that sort, or else outside the cluster if there is none.
+// It is true for DATABASE_URL and REDIS_HOST. DB_ADAPTER_URL names a program of the application.
+bool namesStore(std::string_view key);
+
+class StoreGuesser {
+public:
+    // The graph must outlive the guesser.
+    explicit StoreGuesser(const Graph& graph);
+
+    // Returns nothing if the workload is known or guessed to call such a server. The call leads to
+    // the only one of that sort, or else outside the cluster if there is none.
+    std::optional<FoundCall> callBy(const ObjectId& workload, const std::string& key);
+
+private:
+    bool callsSuch(const ObjectId& caller, std::string_view product);
+
+    const Graph& graph_;
+    std::vector<const Node*> stores_;
+    std::map<ObjectId, std::vector<ObjectId>> targets_; // What each calls or selects.
+    // The products of what each calls beyond the graph's nodes. An empty one is any database.
+    std::map<ObjectId, std::set<std::string_view>> others_;
+};
+
+// Returns the calls of the variables that the manifests give each workload for itself.
 std::vector<FoundCall> callsOfStoreVariables(const Graph& graph);
 
 } // namespace maqueta::application

@@ -27,7 +27,7 @@ constexpr RoleRow roleTable[] = {
     {Role::Queue,
      "activemq activemq-artemis activemq-classic cp-kafka eclipse-mosquitto emqx kafka mosquitto "
      "nats nats-streaming pulsar rabbitmq redpanda",
-     "amqp amqps kafka mqtt nats pulsar", "1883 4222 5671 5672 6650 9092 61616"},
+     "amqp amqps kafka mqtt nats pulsar sb", "1883 4222 5671 5672 6650 9092 61616"},
     {Role::Monitor,
      "alertmanager fluent-bit fluentd grafana jaeger jaegertracing/all-in-one kibana loki "
      "node-exporter opentelemetry-collector opentelemetry-collector-contrib "

@@ -152,10 +152,10 @@ bool readAuthority(std::string_view text, Spelling& read) {
     const std::size_t colon = text.find(':');
     std::string_view host = text.substr(0, colon);
     if (host.ends_with('.')) host.remove_suffix(1);
-    address.host = host;
+    address.host = read.url ? base::lowerCase(host) : std::string(host); // DNS ignores case.
     address.offset += static_cast<std::size_t>(host.data() - begin);
     const bool isEmail = hasUser && colon == nowhere && !read.url;
-    if (!isHostName(host) || isEmail) return false;
+    if (!isHostName(address.host) || isEmail) return false;
 
     if (colon == nowhere) {
         if (address.portName.empty()) address.port = defaultPortOfScheme(address.scheme);

@@ -200,12 +200,18 @@ public:
 
     // A host that any manifest names in the open is no secret, so the names come last.
     void addOutsideCalls() {
+        std::map<std::string, std::set<std::int32_t>> portsOfHost;
+        for (const auto& [address, call] : outsideCalls_)
+            if (address.port != 0) portsOfHost[address.host].insert(address.port);
+
         for (auto& [address, call] : outsideCalls_) {
             // Shared settings often have a second address of one store, for development or for
             // tools.
             if (call.guessed && schemesInside_.contains({call.from, address.scheme})) continue;
 
             call.to = outsideNames_.idOf(address.host, call.key);
+            if (portsOfHost[address.host].size() > 1 && call.to.name == address.host)
+                call.to.name += ':' + std::to_string(address.port);
             findings_.add(std::move(call));
         }
     }

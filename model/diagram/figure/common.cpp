@@ -50,6 +50,19 @@ void dropKindEndings(FigureParts& figure, const Workloads& workloads) {
                 name.erase(name.size() - end.size());
 }
 
+// A shorter prefix is better if more names have it, or those would stay long among short ones.
+std::string prefixToDrop(const std::vector<std::string>& names) {
+    const auto countOf = [&](std::string_view prefix) {
+        return std::ranges::count_if(
+            names, [&](const std::string& name) { return name.starts_with(prefix); });
+    };
+    std::string best = sharedPrefixOf(names);
+    for (std::size_t size = best.size(); size-- > 3;)
+        if (best[size - 1] == '-' && countOf(best.substr(0, size)) > countOf(best) + 1)
+            best.resize(size);
+    return best;
+}
+
 // A name stays whole where its short form would be another part's, too.
 std::string shortenNames(const Survey& survey, FigureParts& figure, const Workloads& workloads) {
     dropReleaseName(figure);
@@ -58,7 +71,7 @@ std::string shortenNames(const Survey& survey, FigureParts& figure, const Worklo
     std::vector<std::string> names;
     for (const FigurePart* part : workloads) names.push_back(part->name);
 
-    const std::string prefix = sharedPrefixOf(names), ending = sharedEndingOf(names);
+    const std::string prefix = prefixToDrop(names), ending = sharedEndingOf(names);
     const auto shortOf = [&](std::string_view name) {
         if (name.starts_with(prefix) && name.size() > prefix.size() &&
             !base::isDigit(name[prefix.size()]))

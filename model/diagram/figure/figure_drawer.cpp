@@ -93,7 +93,7 @@ private:
             const bool ofPods = figure_.parts[call.from].pods > 0;
             calls += ofPods;
             guesses += ofPods && call.dashed && call.edge &&
-                       survey_.graph().edges[*call.edge].file.empty();
+                       survey_.graph().edges[*call.edge].origin == application::EdgeOrigin::Guess;
         }
         return guesses > 1 && guesses == calls;
     }
@@ -335,7 +335,7 @@ private:
                                ? MAQUETA_TEXT("Board", "guessed by name")
                                : MAQUETA_TEXT("Board", "guessed from a NetworkPolicy"));
         }
-        return reasons.size() > 1 || survey_.options().fillsPage
+        return reasons.size() != 1 || survey_.options().fillsPage
                    ? MAQUETA_TEXT("Board", "likely call")
                    : reasons.begin()->data();
     }
@@ -360,7 +360,7 @@ private:
             sketch_.explain("Call", arranged_.says == Says::Names || !figure_.knowsCalls
                                         ? MAQUETA_TEXT("Board", "calls")
                                         : MAQUETA_TEXT("Board", "calls, at this port"));
-        if (anyLine([](const Connector& line) { return line.dashed && line.edge; }))
+        if (anyLine([](const Connector& line) { return line.dashed; }))
             sketch_.explain("Guess", whyGuessed());
         if (anyLine([](const Connector& line) { return line.problem.has_value(); }))
             sketch_.explain("Refused", MAQUETA_TEXT("Board", "fails"));

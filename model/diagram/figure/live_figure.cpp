@@ -222,8 +222,7 @@ Board asLiveFigure(Board figure, const LayoutOptions& options) {
 
     const Box drawn = figure.bounds;
     figure.bounds = {drawn.x - 8, drawn.y - 4, drawn.w + 16, drawn.h + stateBadge + 4};
-    if (std::ranges::any_of(figure.connectors,
-                            [](const Connector& line) { return line.dashed && line.edge; }))
+    if (std::ranges::any_of(figure.connectors, &Connector::dashed))
         sketch.remark(
             {drawn.x, figure.bounds.bottom() + 6},
             sketch.say({MAQUETA_TEXT("Board", "A dashed call is likely, but not certain.")}),

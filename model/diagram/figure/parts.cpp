@@ -111,6 +111,10 @@ private:
     void addPartOf(const Plan& plan) {
         if (!plan.main) return addMissing(plan);
         const application::Node& node = *plan.main;
+        const bool isIdleGateway = node.id.kind == "Gateway" &&
+                                   survey_.from(node.id, EdgeType::Routes).empty() &&
+                                   !hasCertainProblem(plan) && hasPods_ && !hasSavedEntry(node);
+        if (isIdleGateway) return;
         if (node.as<application::Router>()) return addRouter(plan);
         if (isOpenService(node)) {
             const bool leadsNowhere =
@@ -485,6 +489,7 @@ private:
 
     const Survey& survey_;
     const application::Graph& graph_;
+    const bool hasPods_ = std::ranges::any_of(graph_.nodes, &application::Node::podLabels);
     const bool hasManyEntries_ = std::ranges::count_if(graph_.nodes, isOpenService) > mostEntries;
     const bool joinsIngresses_ = hasTooManyIngresses();
     const std::string domain_ = sharedDomain();
