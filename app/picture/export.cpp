@@ -10,6 +10,8 @@
 #include "app/picture/offscreen_application.h"
 #include "app/picture/picture_document.h"
 #include "app/platform/files.h"
+#include "app/platform/process.h"
+
 #include "app/playback/open_player.h"
 #include "app/storage/spanish.h"
 #include "application/graph_maker.h"
@@ -405,7 +407,12 @@ base::Status takeCorrections(const Arguments& arguments, const document::Documen
 } // namespace
 
 int exportCommand(const std::vector<std::string>& words) {
+    // The options ask for the video module before there is an application that adds this path.
+    QCoreApplication::addLibraryPath(
+        QString::fromStdU16String(platform::ownProgram().parent_path().u16string()));
+
     auto arguments = exportArguments(words);
+
     if (!arguments) return complainUsage("export", arguments.error().message);
     if (arguments->has("--help")) return printHelpWithInput(help);
     if (arguments->positional().size() > 1)

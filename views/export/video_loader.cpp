@@ -2,19 +2,21 @@
 // command. So on Linux export/video.cpp is a module, which is loaded for the first video.
 #include "views/export/video.h"
 
-#include <QFileInfo>
+#include <QCoreApplication>
+
 #include <QLibrary>
 
 namespace maqueta::views {
 namespace {
 
 // The module lies below the build folder, or beside the folder of an installed program or a test.
+// The program's folder is among Qt's library paths.
 const VideoModule* loadVideoModule() {
-    const QString folder = QFileInfo(QStringLiteral("/proc/self/exe")).canonicalPath();
-    for (const char* place : {"/lib/maqueta/video.so", "/../lib/maqueta/video.so"})
-        if (const QFunctionPointer entry = QLibrary::resolve(folder + place, "maquetaVideoModule"))
-            // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): a symbol has no type.
-            return reinterpret_cast<decltype(&maquetaVideoModule)>(entry)();
+    for (const QString& folder : QCoreApplication::libraryPaths())
+        for (const char* place : {"/lib/maqueta/video.so", "/../lib/maqueta/video.so"})
+            if (const auto entry = QLibrary::resolve(folder + place, "maquetaVideoModule"))
+                // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): it has no type.
+                return reinterpret_cast<decltype(&maquetaVideoModule)>(entry)();
     return nullptr;
 }
 

@@ -20,6 +20,10 @@ struct Reference {
     std::string volume = {};        // For Use::Files.
     std::size_t container = 0;      // For Use::Environment of a PodSpec; init containers first.
 
+    bool isSecretInEnvironment() const {
+        return use == Use::Environment && target.kind == "Secret";
+    }
+
     // Whether a pod waits for this ConfigMap or Secret.
     bool blocksStart() const {
         return !optional && (use == Use::Environment || use == Use::Files) &&

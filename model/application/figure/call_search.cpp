@@ -135,10 +135,10 @@ CallSearch::CallSearch(const Graph& graph) : graph_(graph), names_(graph), store
 void CallSearch::noteMissingKeys(const Node& workload) {
     if (!workload.manifest) return;
 
-    for (const api::Located& container : api::containersOf(*workload.manifest))
-        if (!container.all("envFrom.secretRef").empty()) takeWholeSecrets_.insert(workload.id);
-
     for (const api::Reference& reference : api::referencesOf(*workload.manifest)) {
+        if (reference.isSecretInEnvironment() && reference.keys.empty())
+            takeWholeSecrets_.insert(workload.id);
+
         const Node* source =
             graph_.find({reference.target.kind, reference.target.ns, reference.target.name});
         if (source && source->manifest) continue;

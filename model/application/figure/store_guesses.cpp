@@ -1,6 +1,6 @@
 #include "application/figure/store_guesses.h"
 
-#include "api/view/manifests.h"
+#include "api/view/references.h"
 #include "application/figure/side_file.h"
 #include "application/figure/tiers.h"
 #include "application/finding/addresses.h"
@@ -39,19 +39,30 @@ struct StoreVariable {
 // A Secret that others take whole too may be meant for them. Keys with a product come first.
 std::vector<StoreVariable> storeVariablesOf(const Node& workload, const Graph& graph,
                                             const std::map<ObjectId, int>& users) {
+    std::vector<api::Reference> secrets;
+    for (api::Reference& reference : api::referencesOf(*workload.manifest))
+        if (reference.isSecretInEnvironment()) secrets.push_back(std::move(reference));
+
+    const auto secretOf = [&](const api::Located& variable) {
+        const auto found = std::ranges::find_if(secrets, [&](const api::Reference& each) {
+            return each.source.pointer.starts_with(variable.pointer + '/');
+        });
+        return found == secrets.end() ? std::string() : found->target.name;
+    };
+
     std::vector<StoreVariable> all;
-    for (const api::Located& container : api::containersOf(*workload.manifest)) {
+    for (const api::Located& container : api::containersOf(*workload.manifest))
         for (const api::Located& variable : container.all("env"))
             if (!namesNoServer(variable))
-                all.push_back(
-                    {variable.text("name"), variable.text("valueFrom.secretKeyRef.name")});
+                all.push_back({variable.text("name"), secretOf(variable)});
 
-        for (const api::Located& name : container.all("envFrom.secretRef.name")) {
-            const Node* secret = graph.find({"Secret", workload.id.ns, name.text()});
-            if (!secret || !secret->as<Data>() || users.at(secret->id) > 1) continue;
-            for (const std::string& key : secret->as<Data>()->keys)
-                all.push_back({key, name.text()});
-        }
+    for (const api::Reference& reference : secrets) {
+        const Node* secret = graph.find({"Secret", workload.id.ns, reference.target.name});
+        const bool isTakenWhole = reference.keys.empty() && secret && secret->as<Data>();
+        if (!isTakenWhole || users.at(secret->id) > 1) continue;
+
+        for (const std::string& key : secret->as<Data>()->keys)
+            all.push_back({key, reference.target.name});
     }
 
     std::erase_if(all, [](const StoreVariable& each) { return !namesStore(each.key); });

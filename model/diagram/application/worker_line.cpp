@@ -1,11 +1,13 @@
 #include "diagram/application/worker_line.h"
 
+#include "diagram/machine/fact_lines.h"
 #include "diagram/machine/folding.h"
 #include "diagram/machine/machine_forms.h"
 #include "diagram/text/label_width.h"
 #include "picture/machine_state.h"
 #include "picture/pod_table.h"
 
+#include <functional>
 #include <numeric>
 
 namespace maqueta::diagram {
@@ -14,6 +16,7 @@ namespace {
 constexpr double lineWords = 13, stripHeightInLine = 26, lineInset = 4, betweenStrips = 6;
 // The result includes the gap to the next strip.
 constexpr double usualStrip = 126, widestStrip = 280, withUsualMarks = 227;
+constexpr double usualName = 80, forPodCount = 34, forSomePods = 72;
 
 // The switch shows a power cut, so only other faults need words.
 MachineFacts factsInLine(const cluster::Picture& picture, const LayoutOptions& options,
@@ -73,20 +76,17 @@ WorkerLine workerLineOf(const cluster::Picture& picture, const LayoutOptions& op
                                             stripHeightInLine);
     };
     double room = width - 2 * lineInset + betweenStrips;
-    // A strip without room for the count of its pods would seem to have none. A usual one has it.
-    constexpr double forPodCount = 34;
-    const auto leastWidthOf = [&](std::uint32_t i) {
-        const double own = widthOf(i);
-        return own > usualStrip ? own + forPodCount : own;
+    // The usual pitch has room for pods beside a short name. Marks and pods do not decide what a
+    // long name gets in addition, because a switch that was pressed would move.
+    const auto widthWith = [&](double forPods, std::uint32_t i) {
+        const double own = widthOfName(factsInLine(picture, options, i)) * lineWords;
+        return widthOf(i) + (own > usualName ? forPods : 0);
     };
+    const auto leastWidthOf = std::bind_front(widthWith, forPodCount);
     line.unseen = foldMachines(machines, {room, forCount, importance, leastWidthOf}).size();
 
     std::vector<double> needed(machines.size());
-    std::ranges::transform(machines, needed.begin(), [&](std::uint32_t i) {
-        constexpr std::size_t mostShown = 8;
-        const auto pods = double(std::min(table->on(i).size(), mostShown));
-        return widthOf(i) + std::max(forPodCount, 6 + 11 * pods);
-    });
+    std::ranges::transform(machines, needed.begin(), std::bind_front(widthWith, forSomePods));
     if (line.unseen > 0 || std::reduce(needed.begin(), needed.end()) > room)
         std::ranges::transform(machines, needed.begin(), leastWidthOf);
 
