@@ -11,7 +11,6 @@
 #include "app/picture/picture_document.h"
 #include "app/platform/files.h"
 #include "app/platform/process.h"
-
 #include "app/playback/open_player.h"
 #include "app/storage/spanish.h"
 #include "application/graph_maker.h"
@@ -412,7 +411,6 @@ int exportCommand(const std::vector<std::string>& words) {
         QString::fromStdU16String(platform::ownProgram().parent_path().u16string()));
 
     auto arguments = exportArguments(words);
-
     if (!arguments) return complainUsage("export", arguments.error().message);
     if (arguments->has("--help")) return printHelpWithInput(help);
     if (arguments->positional().size() > 1)

@@ -8,14 +8,13 @@
 #include "views/style/drawing.h"
 #include "views/style/fonts.h"
 #include "views/style/texts.h"
-#include <QFontMetricsF>
-#include <QRegularExpression>
-
 #include <QBuffer>
+#include <QFontMetricsF>
 #include <QHashFunctions>
 #include <QPageSize>
 #include <QPainter>
 #include <QPdfWriter>
+#include <QRegularExpression>
 #include <QScopeGuard>
 #include <QSvgGenerator>
 

@@ -3,7 +3,6 @@
 #include "views/export/video.h"
 
 #include <QCoreApplication>
-
 #include <QLibrary>
 
 namespace maqueta::views {

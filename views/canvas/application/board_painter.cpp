@@ -1,9 +1,9 @@
 #include "views/canvas/application/board_painter.h"
-#include "views/canvas/pods/pod_signs.h"
 
 #include "base/strings.h"
 #include "views/canvas/application/figure_painter.h"
 #include "views/canvas/items/small_signs.h"
+#include "views/canvas/pods/pod_signs.h"
 #include "views/style/glyphs.h"
 #include "views/style/kind_glyphs.h"
 #include "views/style/texts.h"

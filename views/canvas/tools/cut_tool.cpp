@@ -6,9 +6,8 @@
 #include "views/style/glyphs.h"
 #include "views/style/texts.h"
 
-#include <QMouseEvent>
-
 #include <QAbstractButton>
+#include <QMouseEvent>
 #include <algorithm>
 
 namespace maqueta::views {

@@ -3,9 +3,8 @@
 #include "base/bytes/base64.h"
 #include "document/packed.h"
 #include "views/canvas/words.h"
-#include "views/export/sheets.h"
-
 #include "views/code/code_painter.h"
+#include "views/export/sheets.h"
 #include "views/style/drawing.h"
 #include "views/style/texts.h"
 
