@@ -127,6 +127,7 @@ private Q_SLOTS:
                                 &app::ExerciseConnections::solved);
         session.openLesson(lesson);
         QTRY_VERIFY_WITH_TIMEOUT(stage.now().lesson.isExercise, tests::waitMs);
+        stage.settle();
         QVERIFY(panel->isHidden());
         session.change(&app::LessonRun::skipToTurn);
         session.pause();

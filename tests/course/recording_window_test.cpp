@@ -150,9 +150,11 @@ private Q_SLOTS:
         const base::Json before = toJson(draft);
         click(panel->findChild<QPushButton*>("tryAsStudent"));
         QTRY_VERIFY_WITH_TIMEOUT(stage.now().lesson.isExercise, tests::waitMs);
+        stage.settle(); // The session has a moment before the window shows it.
         QVERIFY(!panel->isVisible());
         click(window.findChild<QToolButton*>("recordingSign"));
         QTRY_VERIFY_WITH_TIMEOUT(stage.now().recording, tests::waitMs);
+        stage.settle();
         QVERIFY(panel->isVisible() && stage.now().changed && toJson(draft) == before);
         QTRY_VERIFY_WITH_TIMEOUT(recorder.check().passed(), 4 * tests::waitMs);
 

@@ -31,6 +31,7 @@ class TeachingPicturesTest : public tests::ManualPictures {
         while (!isReached() && !QTest::currentTestFailed()) {
             const int step = stage_.now().frame.caption.beat;
             stage_.key(Qt::Key_PageDown);
+            stage_.settle(); // Until it has the key, the session still rests at a question.
             QTRY_VERIFY_WITH_TIMEOUT(stage_.now().rests &&
                                          (stage_.now().frame.caption.beat > step ||
                                           !stage_.now().lesson.answers.isEmpty()),
