@@ -8,6 +8,7 @@
 #include "images/tags.h"
 #include "images/words.h"
 
+#include <algorithm>
 #include <array>
 
 namespace maqueta::images {
@@ -27,8 +28,10 @@ void addMachineImageFiles(shell::ImageFiles& files) {
 // Each root is a static of its own, so that only those are built that a pod uses.
 template <std::size_t Number>
 const shell::RootImage& rootNumbered() {
-    static const shell::RootImage root = buildRoot(repositories()[Number / variantCount],
-                                                   static_cast<Variant>(Number % variantCount));
+    // Some numbers are spare. Nobody asks for them, but they are compiled too.
+    const std::size_t row = std::min(Number / variantCount, repositories().size() - 1);
+    static const shell::RootImage root =
+        buildRoot(repositories()[row], static_cast<Variant>(Number % variantCount));
     return root;
 }
 

@@ -161,7 +161,8 @@ private:
     }
 
     void announce(System& system) override {
-        system.setTitle({"nginx: master process " + base::joined(system.args(), " ")});
+        system.setTitle(
+            shell::Words(1, "nginx: master process " + base::joined(system.args(), " ")));
         notice(system, "using the \"epoll\" event method");
         notice(system, filledIn(system, "nginx/{version}"));
         notice(system, "start worker processes");

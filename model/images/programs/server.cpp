@@ -89,7 +89,7 @@ int unknownCommand(System& system) {
 }
 
 Next IdleWorker::step(System& system) {
-    system.setTitle({title_});
+    system.setTitle(shell::Words(1, title_));
     system.becomeUser({uid_, uid_});
     return Next::wait();
 }
