@@ -51,7 +51,9 @@ void shortenToWidest(Lettering& letters, const Look& look, double widest) {
 }
 
 Lettering letteringOf(const Look& look, const QString& text, const Words& words) {
-    const double px = look.px(words.px);
+    // Fonts come in whole units. A small text size must not be rounded to less than the smallest.
+    const double least = look.letters < 1 ? std::ceil(look.smallestText() / look.scale - 1e-6) : 0;
+    const double px = std::max(look.px(words.px), least);
     const size_t names = look.names && words.widest > 0 ? look.names->hash : 0;
     const Stock::TextKey key{text, qRound(px), words.weight, words.mono, words.widest, names};
     if (look.stock)

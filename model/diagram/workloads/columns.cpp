@@ -171,8 +171,8 @@ bool hasRoomForAll(const cluster::Picture& picture, const LayoutOptions& options
     if (options.room.empty() || columns.workers.size() > mostCards) return false;
 
     columns.style = styleOfColumns(picture, options, columns.workers);
-    return columns.widthWithWholeNames(usualRecords) * options.room.readableWords() <=
-           options.room.w;
+    const double words = std::max(options.room.readableWords(), options.room.lettering.smallest);
+    return columns.widthWithWholeNames(usualRecords) * words <= options.room.w;
 }
 
 double leastColumnOf(const LayoutOptions& options) {

@@ -358,6 +358,7 @@ private Q_SLOTS:
         tests::addSeeds(tests::quickOrLong(4, 20));
         QTest::newRow("large text in a low view") << 4410;
         QTest::newRow("three zones in a narrow view") << 4416;
+        QTest::newRow("small text beside a panel") << 6;
     }
     void aRandomClusterIsWhole() {
         QFETCH(int, seed);
