@@ -16,7 +16,7 @@ namespace {
 constexpr double lineWords = 13, stripHeightInLine = 26, lineInset = 4, betweenStrips = 6;
 // The result includes the gap to the next strip.
 constexpr double usualStrip = 126, widestStrip = 280, withUsualMarks = 227;
-constexpr double usualName = 80, forPodCount = 34, forSomePods = 72;
+constexpr double shortStripName = 80, forPodCount = 34, forSomePods = 72;
 
 // The switch shows a power cut, so only other faults need words.
 MachineFacts factsInLine(const cluster::Picture& picture, const LayoutOptions& options,
@@ -80,7 +80,7 @@ WorkerLine workerLineOf(const cluster::Picture& picture, const LayoutOptions& op
     // long name gets in addition, because a switch that was pressed would move.
     const auto widthWith = [&](double forPods, std::uint32_t i) {
         const double own = widthOfName(factsInLine(picture, options, i)) * lineWords;
-        return widthOf(i) + (own > usualName ? forPods : 0);
+        return widthOf(i) + (own > shortStripName ? forPods : 0);
     };
     const auto leastWidthOf = std::bind_front(widthWith, forPodCount);
     line.unseen = foldMachines(machines, {room, forCount, importance, leastWidthOf}).size();
