@@ -50,6 +50,8 @@ mkdir -p "$top/share/man/man1"
 sh packaging/man_page.sh "$program" "$top/share/man/man1/maqueta.1"
 cp README.md CHANGELOG.md LICENSE "$doc"
 cp -R resources/examples resources/manual "$doc/resources"
+# The program holds these too, and a second copy would take the archive past its limit.
+rm -r "$doc/resources/manual/pictures"
 ln -s share/doc/maqueta/README.md "$top/README.md"
 
 # The program draws without OpenGL, but under Wayland Qt draws a title bar only when its EGL plugin works.
