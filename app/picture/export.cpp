@@ -47,7 +47,8 @@ Draws a cluster at one moment of its run, or the application that its manifests 
   --at LENGTH     how long to run before drawing, such as 90s or 5m (default: 5m; a FILE without
                   --apply or --script stays at its saved time)
   --lose NAME     then cut the power of this machine. --lose worker takes the worker with the most
-                  pods. An animation tells the whole story, and a picture shows one minute later
+                  pods. A picture shows one minute later. An animation tells the whole story. If a
+                  workload cannot recover without the machine, its power returns after 8 minutes
   --variant NAME  of several folders, files or namespaces below --apply that define the same
                   workloads, or that hold different applications, take this one
   --no-search     do not search the files in the folders of --apply for calls
@@ -297,9 +298,7 @@ base::Status addFrame(Player& player, const history::History& end, views::Export
     return {};
 }
 
-// `player` is null, unless it has replayed the file already.
-int draw(const HeadlessPlan& plan, ExportRun& run, ExportWish& wish,
-         std::unique_ptr<Player> player) {
+int draw(const HeadlessPlan& plan, ExportRun& run, ExportWish& wish) {
     history::History& history = run.history;
     document::Document document = plan.document;
     if (wish.options.isPaperBoard()) {
@@ -321,12 +320,11 @@ int draw(const HeadlessPlan& plan, ExportRun& run, ExportWish& wish,
         return writeExport(source, wish, nullptr);
     }
 
-    if (!player) {
+    std::unique_ptr<Player> player;
+    {
         ProgressLine line("preparing the picture");
-        history::History atCursor = history;
-        atCursor.seek(document.cursor);
-        player = std::make_unique<Player>(std::move(document), plan.configuration,
-                                          std::move(atCursor), std::ref(line));
+        player = playerForExport(std::move(document), plan.configuration, history,
+                                 wish.film.wholeStory, std::ref(line));
     }
     if (wish.chart) {
         const base::Status written = writeChart(*player->moment(), *wish.chart, wish);
@@ -341,31 +339,8 @@ int draw(const HeadlessPlan& plan, ExportRun& run, ExportWish& wish,
     return writeExport(source, wish, player.get());
 }
 
-// A long run that stays as it is saved is replayed once, for its history and its film together.
-int exportLongFile(const HeadlessPlan& plan, ExportWish& wish) {
-    const OffscreenApplication application(wish.language);
-    std::unique_ptr<Player> player;
-    {
-        ProgressLine line("opening " + plan.file);
-        player = openForExport(plan.document, plan.configuration, std::ref(line));
-    }
-
-    ExportRun run{player->history()};
-    const history::SavePoint* begin = run.history.journal().begin();
-    tellOfBegin(plan, run.history,
-                begin && !plan.document.journal.begin() &&
-                    begin->reason == history::BeginReason::OtherFingerprint);
-    tellOtherCourse(run.history);
-    tellBrokenRules(run.history.world());
-    return draw(plan, run, wish, std::move(player));
-}
-
 int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration> length) {
     const bool isScripted = !plan.script.file.empty();
-    const bool staysAsSaved = plan.toDraw.empty() && !isScripted && !length && !wish.lose;
-    if (staysAsSaved && plan.document.cursor - sim::Time() >= worthOneReplay)
-        return exportLongFile(plan, wish);
-
     auto run = runForExport(plan, wish, length);
     if (!run) return complain(run.error(), workFailed);
 
@@ -377,7 +352,7 @@ int exportRun(HeadlessPlan& plan, ExportWish& wish, std::optional<sim::Duration>
     }
     const base::Status answers =
         isScripted ? checkAnswers(run->history, plan, run->from, "--at") : base::Status();
-    if (const int status = draw(plan, *run, wish, nullptr); status != success) return status;
+    if (const int status = draw(plan, *run, wish); status != success) return status;
 
     const int status = complainOfChecks(run->checks, plan.script.file);
     return answers ? status : complain(answers.error(), workFailed);

@@ -150,7 +150,27 @@ std::string busiestWorkerOf(const cluster::Picture& now) {
     return busiest->spec.name;
 }
 
-base::Status loseMachine(ExportRun& run, const ExportWish& wish) {
+// A DaemonSet lacks a pod for as long as a node is lost, and nothing is wrong with that.
+std::set<story::WorkloadId> lackingPodsIn(const history::History& history) {
+    std::set<story::WorkloadId> lacking;
+    for (const story::WorkloadId& id : story::lackingWorkloads(cluster::pictureOf(history.world())))
+        if (!cluster::runsOnEachNode(id.kind)) lacking.insert(id);
+    return lacking;
+}
+
+// A StatefulSet's pod, or one whose disk is attached to the lost machine, waits for that machine.
+// Its story has no end until the machine returns.
+base::Status returnIfNeeded(history::History& history, const std::string& machine,
+                            const std::set<story::WorkloadId>& lackingBefore, FilmOptions& film) {
+    if (std::ranges::includes(lackingBefore, lackingPodsIn(history))) return {};
+
+    film.laterAction = history.now();
+    return history.act(cluster::PowerOn{machine});
+}
+
+base::Status loseMachine(ExportRun& run, ExportWish& wish) {
+    constexpr sim::Duration untilReplaced = sim::minutes(8); // Pods are evicted after six.
+
     const cluster::Picture now = cluster::pictureOf(run.history.world());
     const std::string name =
         *wish.lose == "worker" && !now.machine("worker") ? busiestWorkerOf(now) : *wish.lose;
@@ -160,12 +180,15 @@ base::Status loseMachine(ExportRun& run, const ExportWish& wish) {
                 "--lose is worker, or the name of a machine, and there is none called " + name};
 
     run.history.advance(run.history.now() + sim::seconds(5));
+    const sim::Time loss = run.history.now();
+    const std::set<story::WorkloadId> lacking = lackingPodsIn(run.history);
     if (base::Status lost = run.history.act(cluster::PowerOff{name}); !lost) return lost;
 
-    const bool beginsAtLoss = wish.plays() && !wish.film.wholeStory;
-    run.cursor = beginsAtLoss ? std::optional(run.history.now()) : std::nullopt;
-    run.history.advance(run.history.now() + sim::minutes(1));
-    return {};
+    const sim::Time later = loss + sim::minutes(1);
+    run.cursor = wish.plays() && !wish.film.wholeStory ? loss : later;
+    run.history.advance(wish.film.wholeStory ? loss + untilReplaced : later);
+    return wish.film.wholeStory ? returnIfNeeded(run.history, name, lacking, wish.film)
+                                : base::Status();
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "app/platform/files.h"
 #include "app/playback/open_player.h"
+#include "diagram/figure/live_figure.h"
 #include "machines/options.h"
 #include "story/storyboard.h"
 #include "views/export/film_writer.h"
@@ -59,6 +60,10 @@ bool isConcluded(const views::Frame& frame) {
     return frame.caption.outcome.value_or(story::Outcome::Open) != story::Outcome::Open;
 }
 
+bool isLastConclusion(const views::Frame& frame, const FilmOptions& film) {
+    return isConcluded(frame) && frame.story->action->at >= film.laterAction;
+}
+
 // Returns the movie time of each `paceMs` of the film. Once its caption has been read, a story
 // hurries through a wait that playback would show at about its true pace.
 std::vector<double> pacedTimes(Player& player, const FilmOptions& film, double begin, double end) {
@@ -84,6 +89,30 @@ std::vector<double> pacedTimes(Player& player, const FilmOptions& film, double b
     return times;
 }
 
+// The same for the story of an application, which people watch in passing. A step stays long enough
+// for its first sentence, and a conclusion for both.
+std::vector<double> briskTimes(Player& player, double begin, double end) {
+    constexpr double stepMs = 2500;
+    const auto captionAt = [&](double movie) {
+        player.scrub(movie);
+        return player.moment()->frame.caption;
+    };
+
+    std::vector<double> times{begin};
+    while (times.back() < end) {
+        const double from = times.back();
+        const views::Caption said = captionAt(from);
+        double to = std::min(from + paceMs, end);
+        while (to < end && captionAt(to).bold == said.bold) to = std::min(to + paceMs, end);
+
+        const bool concludes = said.outcome.value_or(story::Outcome::Open) != story::Outcome::Open;
+        const double shownMs = concludes ? conclusionMs : std::min(to - from, stepMs);
+        const int paces = int(std::ceil(shownMs / paceMs));
+        for (int i = 1; i <= paces; ++i) times.push_back(std::lerp(from, to, double(i) / paces));
+    }
+    return times;
+}
+
 // What the model thinks of the manifests is no part of the application's story.
 views::Caption openingOf(const FilmOptions& film, const views::Frame& frame) {
     const auto workers =
@@ -95,6 +124,17 @@ views::Caption openingOf(const FilmOptions& film, const views::Frame& frame) {
                 workers == 1
                     ? ExportText::tr("It runs on one worker of a simulated cluster.")
                     : ExportText::tr("It runs on %1 workers of a simulated cluster.").arg(workers)};
+}
+
+// Below a step it says what that means for the application, in place of why Kubernetes does it.
+views::Caption applicationCaption(const FilmOptions& film, const views::Frame& frame,
+                                  const diagram::Board& figure) {
+    if (!frame.story || frame.story->isSetUp) return openingOf(film, frame);
+
+    views::Caption caption = frame.caption;
+    if (!isConcluded(frame))
+        caption.rest = views::sentenceText(diagram::harmIn(figure, *frame.picture));
+    return caption;
 }
 
 double movieTimeAt(const std::vector<double>& times, double filmMs) {
@@ -121,7 +161,7 @@ double filmEnd(Player& player, const FilmOptions& film) {
         end = std::min(end + step, player.shown());
         player.scrub(end);
         const views::Frame frame = player.moment()->frame;
-        isOver = frame.picture->now > at + beforeAction && isConcluded(frame);
+        isOver = frame.picture->now > at + beforeAction && isLastConclusion(frame, film);
     }
     player.scrub(begin);
     return end;
@@ -159,7 +199,8 @@ base::Status runToFilmEnd(Player& player, const FilmOptions& film, const std::at
     const double end = begin + film.seconds * 1000;
     const sim::Time farthest = at + (film.wholeStory ? longestToConclusion : longestSearch);
     const auto needsMore = [&] {
-        return film.wholeStory ? !isConcluded(player.moment()->frame) : player.shown() < end;
+        return film.wholeStory ? !isLastConclusion(player.moment()->frame, film)
+                               : player.shown() < end;
     };
     for (sim::Time known = at; needsMore() && known < farthest && !(stop && *stop);) {
         known = known + stride;
@@ -184,8 +225,12 @@ filmPlayer(document::Document document, const FilmOptions& film, const std::atom
     if (!configuration) return configuration.error();
 
     const auto wanted = [stop](sim::Duration, sim::Duration) { return !stop || !*stop; };
-    auto player = openForExport(std::move(document), *configuration, wanted);
-    if (!player) return player;
+    auto replayed = document::replay(document, *configuration, wanted);
+    if (!replayed) return std::unique_ptr<Player>();
+
+    auto player = playerForExport(std::move(document), *configuration, std::move(replayed->history),
+                                  film.fromLastAction || film.wholeStory, wanted);
+    if (stop && *stop) return std::unique_ptr<Player>();
     if (const base::Status ran = runToFilmEnd(*player, film, stop); !ran) return ran.error();
     return stop && *stop ? std::unique_ptr<Player>() : std::move(player);
 }
@@ -199,7 +244,9 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     };
     const double begin = player.displayed().movie;
     const double end = filmEnd(player, film), hold = holdBeforeAction(player);
-    const std::vector<double> times = pacedTimes(player, film, begin, end);
+    const bool tellsOfApplication = film.wholeStory && wanted.liveBoard;
+    const std::vector<double> times =
+        tellsOfApplication ? briskTimes(player, begin, end) : pacedTimes(player, film, begin, end);
     const double wholeMs =
         film.wholeStory ? hold + paceMs * double(times.size() - 1) + conclusionMs : end - begin;
     const double frameMs = std::max(1000.0, wholeMs / FilmOptions::longest) / film.framesPerSecond;
@@ -220,9 +267,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
         const double movie = movieTimeAt(times, i * frameMs - hold);
         player.scrub(std::min(movie, end));
         views::Frame frame = player.moment()->frame;
-        const bool isBeforeAction = !frame.story || frame.story->isSetUp;
-        if (film.wholeStory && options.liveBoard && isBeforeAction)
-            frame.caption = openingOf(film, frame);
+        if (tellsOfApplication) frame.caption = applicationCaption(film, frame, *options.liveBoard);
         frame.settled = movie > end;
         frame.isOfVideo = format != views::PictureFormat::Gif;
         if (options.size.isEmpty()) options.size = views::sizeOf(frame, options);

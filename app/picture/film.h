@@ -26,6 +26,7 @@ struct FilmOptions {
     // It runs from before the last action to its conclusion, and hurries if that takes over
     // `longest`.
     bool wholeStory = false;
+    sim::Time laterAction = {}; // The story goes on to the conclusion of the action at this moment.
 };
 
 // A player that knows all of the stretch before its first picture is asked for. The long part of

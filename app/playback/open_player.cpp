@@ -52,16 +52,16 @@ std::unique_ptr<Player> openAtOnce(document::Document document,
     return player;
 }
 
-std::unique_ptr<Player> openForExport(document::Document document,
-                                      const cluster::Configuration& configuration,
-                                      const document::Progress& progress) {
-    const sim::Duration all = document.cursor - sim::Time();
-    auto player = openAtOnce(std::move(document), configuration, progress, worthOneReplay);
-    while (player && player->awaitsPast()) {
-        if (!progress(all * player->pastPercent() / 100, all)) return nullptr;
-        player->replayPast();
-    }
-    return player;
+std::unique_ptr<Player> playerForExport(document::Document document,
+                                        const cluster::Configuration& configuration,
+                                        history::History run, bool fromLastAction,
+                                        const document::Progress& progress) {
+    run.seek(document.cursor);
+    const bool hasAction = fromLastAction && run.actsDone() > 0;
+    const sim::Time first = hasAction ? run.journal().pathAct(run.actsDone() - 1)->at : run.now();
+
+    return std::make_unique<Player>(std::move(document), configuration, std::move(run), progress,
+                                    sim::Time(), first - sim::minutes(1));
 }
 
 } // namespace maqueta::app

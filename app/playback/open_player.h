@@ -25,12 +25,12 @@ std::unique_ptr<Player> openAtOnce(document::Document document,
                                    const document::Progress& progress,
                                    sim::Duration longRun = document::longRun);
 
-inline constexpr sim::Duration worthOneReplay = sim::minutes(2);
-
-// Like openPlayer(), but it replays a run of some length only once. The rows of earlier actions
-// then have no verdicts of their own time, which no export shows.
-std::unique_ptr<Player> openForExport(document::Document document,
-                                      const cluster::Configuration& configuration,
-                                      const document::Progress& progress);
+// Makes a player of a run without replaying it. Only the last minute before the document's cursor,
+// or before the last action, runs again. Earlier moments show no messages, and the rows of earlier
+// actions have no verdicts of their own time. No export shows either.
+std::unique_ptr<Player> playerForExport(document::Document document,
+                                        const cluster::Configuration& configuration,
+                                        history::History run, bool fromLastAction,
+                                        const document::Progress& progress);
 
 } // namespace maqueta::app

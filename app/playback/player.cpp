@@ -27,7 +27,7 @@ history::History begun(document::Document& document, cluster::Configuration conf
 
 Player::Player(document::Document document, cluster::Configuration configuration,
                std::optional<history::History> replayed, const document::Progress& progress,
-               sim::Time begin)
+               sim::Time begin, sim::Time withMessages)
     : Playhead(begun(document, std::move(configuration)))
     , editor_(std::move(document), EditList(history_.journal(), begin)) {
     const sim::Time cursor = std::max(editor_.document().cursor, begin);
@@ -35,6 +35,13 @@ Player::Player(document::Document document, cluster::Configuration configuration
     const auto advance = [this](sim::Time to) { history_.advance(to); };
     if (!document::runInSteps(history_.now(), cursor, advance, progress)) return;
     if (!history_.journal().path().empty()) editor_.touch();
+
+    if (withMessages > lookahead_.reached()) {
+        history::History earlier = history_;
+        earlier.seek(withMessages);
+        lookahead_.rebuildFilmAfter(earlier, film().end());
+    }
+
     const auto shoot = [this](sim::Time to) { lookahead_.runTo(history_, to); };
     if (begin > lookahead_.reached()) {
         const sim::Time before = begin - sim::nanoseconds(1);

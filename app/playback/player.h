@@ -14,9 +14,10 @@ class Player final : public Playhead {
 public:
     // `replayed` is the document's history at its cursor, if the caller has it. A player whose
     // `progress` cancelled is of no use. Nothing before `begin` is shown or can be undone.
+    // The run before `withMessages` is not run again: its film has only the history's beats.
     Player(document::Document document, cluster::Configuration configuration,
            std::optional<history::History> replayed = {}, const document::Progress& progress = {},
-           sim::Time begin = {});
+           sim::Time begin = {}, sim::Time withMessages = {});
     // Boots the cluster, applies the objects, if any, and goes on to a calm moment. The story
     // begins there, so nothing of it can be undone.
     Player(const document::Document& document, std::vector<base::Json> objects, std::string title,

@@ -1,10 +1,14 @@
 #include "diagram/figure/live_figure.h"
 
 #include "api/kind.h"
+#include "base/strings.h"
 #include "diagram/application/text_layout.h"
 #include "diagram/figure/sketch.h"
 #include "diagram/layout/free_place.h"
 #include "picture/pod_table.h"
+
+#include <ranges>
+#include <set>
 
 namespace maqueta::diagram {
 namespace {
@@ -23,6 +27,42 @@ struct PodHealth {
     bool isDown() const { return wanted > 0 && serving == 0; }
     bool lacks() const { return serving < wanted; }
 };
+
+// A Job has no pods most of the time, and nothing is wrong with that.
+bool hasState(const Board& figure, const application::ObjectId& id) {
+    return api::info(id.kind).hasPods() && !cluster::runsOnce(id.kind) &&
+           !cluster::runsOnSchedule(id.kind) && !figure.stateless.contains(id);
+}
+
+PodHealth healthOf(const application::ObjectId& id, const cluster::Picture& now,
+                   const cluster::PodsByWorkload& all, std::optional<sim::Time> storyBegin = {}) {
+    const cluster::WorkloadKey key{id.kind, id.ns, id.name};
+    const cluster::WorkloadPicture* workload = now.workload(key);
+    const auto pods = all.find(key);
+    PodHealth health{id, workload || pods != all.end()};
+    health.wanted = workload ? workload->wanted : int(health.exists);
+    if (pods == all.end()) return health;
+
+    for (const std::uint32_t index : pods->second) {
+        const cluster::PodPicture& pod = now.pods[index];
+        const cluster::MachinePicture* machine = now.machineAt(pod.machine);
+        if (!workload && pod.look == cluster::PodLook::Succeeded) health.wanted = 0;
+        if (pod.look != cluster::PodLook::Ready) continue;
+
+        const bool serves = pod.running && machine && machine->plugged;
+        health.serving += int(serves);
+        health.losesCalls = health.losesCalls || !serves;
+        if (serves && storyBegin && pod.created >= *storyBegin)
+            health.newMachine = machine->spec.name;
+    }
+    return health;
+}
+
+std::string fewOf(const std::set<std::string>& names) {
+    constexpr std::size_t most = 4;
+    const std::string first = base::joined(names | std::views::take(most), ", ");
+    return names.size() > most ? first + " +" + std::to_string(names.size() - most) : first;
+}
 
 class StateMarker {
 public:
@@ -56,12 +96,6 @@ private:
         bool isDown() const { return !workloads.empty() && workloads.front().isDown(); }
     };
 
-    // A Job has no pods most of the time, and nothing is wrong with that.
-    bool hasState(const application::ObjectId& id) const {
-        return api::info(id.kind).hasPods() && !cluster::runsOnce(id.kind) &&
-               !cluster::runsOnSchedule(id.kind) && !board_.stateless.contains(id);
-    }
-
     void addToUnit(std::size_t index) {
         const Element& element = board_.elements[index];
         if (!element.unit) return;
@@ -69,30 +103,8 @@ private:
         UnitState& unit = units_[*element.unit];
         if (!unit.body) unit.body = index;
         if (element.form == Element::Form::Pod) unit.hexagons.push_back(index);
-        if (hasState(element.id)) unit.workloads.push_back(healthOf(element.id));
-    }
-
-    PodHealth healthOf(const application::ObjectId& id) const {
-        const cluster::WorkloadKey key{id.kind, id.ns, id.name};
-        const cluster::WorkloadPicture* workload = now_.workload(key);
-        const auto pods = pods_.find(key);
-        PodHealth health{id, workload || pods != pods_.end()};
-        health.wanted = workload ? workload->wanted : int(health.exists);
-        if (pods == pods_.end()) return health;
-
-        for (const std::uint32_t index : pods->second) {
-            const cluster::PodPicture& pod = now_.pods[index];
-            const cluster::MachinePicture* machine = now_.machineAt(pod.machine);
-            if (!workload && pod.look == cluster::PodLook::Succeeded) health.wanted = 0;
-            if (pod.look != cluster::PodLook::Ready) continue;
-
-            const bool serves = pod.running && machine && machine->plugged;
-            health.serving += int(serves);
-            health.losesCalls = health.losesCalls || !serves;
-            if (serves && options_.storyBegin && pod.created >= *options_.storyBegin)
-                health.newMachine = machine->spec.name;
-        }
-        return health;
+        if (hasState(board_, element.id))
+            unit.workloads.push_back(healthOf(element.id, now_, pods_, options_.storyBegin));
     }
 
     // One hexagon may stand for all pods, and a series of workloads has one row for all.
@@ -193,7 +205,8 @@ private:
 
     void markCall(Connector& line) const {
         const auto from = board_.elements[line.from].unit, to = board_.elements[line.to].unit;
-        if (!from || !to) return;
+        const bool isOver = cluster::runsOnce(board_.elements[line.from].id.kind);
+        if (!from || !to || isOver) return;
 
         const UnitState& target = units_[*to];
         if (units_[*from].isDown()) {
@@ -233,6 +246,23 @@ Board asLiveFigure(Board figure, const LayoutOptions& options) {
 
 Board liveFigureAt(const cluster::Picture& now, const LayoutOptions& options) {
     return StateMarker(now, options).run();
+}
+
+base::Sentence harmIn(const Board& figure, const cluster::Picture& now) {
+    const cluster::PodsByWorkload pods = cluster::podsByWorkload(now);
+    std::set<std::string> down, lacking;
+    for (const Element& element : figure.elements) {
+        if (!element.unit || !hasState(figure, element.id)) continue;
+
+        const PodHealth health = healthOf(element.id, now, pods);
+        if (health.lacks()) (health.isDown() ? down : lacking).insert(element.id.name);
+    }
+
+    const base::SentenceFields names{{"down", fewOf(down)}, {"lacking", fewOf(lacking)}};
+    if (down.empty() && lacking.empty()) return {MAQUETA_TEXT("Board", "All pods are up.")};
+    if (down.empty()) return {MAQUETA_TEXT("Board", "Short of pods: {lacking}."), names};
+    if (lacking.empty()) return {MAQUETA_TEXT("Board", "Down: {down}."), names};
+    return {MAQUETA_TEXT("Board", "Down: {down}. Short of pods: {lacking}."), names};
 }
 
 } // namespace maqueta::diagram
