@@ -241,6 +241,27 @@ private Q_SLOTS:
         QCOMPARE(middles.size(), 4U);
     }
 
+    void whereRowsWrapEachStoreStandsBelowItsOwner() {
+        Input input{.pageWidth = page};
+        const std::size_t gate = block(input, "gate", {}, 150, 40);
+        std::vector<std::pair<std::size_t, std::size_t>> pairs;
+        for (const std::string name : {"a", "b", "c", "d", "e", "f"}) {
+            const std::size_t owner = block(input, name, {}, 190, 40);
+            const std::size_t store = block(input, name + "-db", {}, 190, 40);
+            input.blocks[store].stands = diagram::layered::Stands::Last;
+            input.links.insert(input.links.end(), {{gate, owner}, {owner, store}});
+            pairs.emplace_back(owner, store);
+        }
+
+        const Placement placement = diagram::layered::place(input);
+        for (const auto& [owner, store] : pairs) {
+            const auto isBetween = [&](const Box& box) {
+                return box.y > placement.boxes[owner].y && box.y < placement.boxes[store].y;
+            };
+            QVERIFY(std::ranges::none_of(placement.boxes, isBetween));
+        }
+    }
+
     void inAWindowEachCallerHasItsOwnArrowhead() {
         const Input input = shop(0);
         std::set<std::pair<double, double>> heads;

@@ -71,6 +71,8 @@ struct Cells {
 
 // ranks.cpp. Returns each vertex's layer, which is below those of its callers, except in a cycle.
 Indices ranksOf(const Digraph& graph, const Spacing& spacing);
+// Returns the caller of each store that has no other line.
+std::map<std::size_t, std::size_t> ownersOfStores(const Digraph& graph);
 // Gives each group layers of its own, so that no two stand side by side.
 void stackGroups(const Digraph& graph, Indices& ranks);
 // Splits each layer that is wider than `widest` into several. Returns whether `ranks` changed.

@@ -346,13 +346,17 @@ std::unique_ptr<Drawer> bestDrawer(const Digraph& graph, const Spacing& spacing,
     return best;
 }
 
-} // namespace
+struct FittedDrawer {
+    std::unique_ptr<Drawer> drawer;
+    std::size_t layers = 0;
+    bool wrapped = false;
+};
 
 // Straight lanes need more width than any one layer does, so the limit may have to come down.
-Drawing drawInLayers(const Digraph& graph, const Spacing& spacing, Effort& effort) {
+FittedDrawer fittedDrawer(const Digraph& graph, const Spacing& spacing, Effort& effort) {
     constexpr int mostTries = 9;
     constexpr double narrower = 0.87, nearly = 60;
-    if (graph.vertices.empty()) return {};
+    const int mostRounds = spacing.storesFollow ? 6 : 3;
 
     const Indices natural = ranksOf(graph, spacing);
     double widest = spacing.widest;
@@ -365,7 +369,7 @@ Drawing drawInLayers(const Digraph& graph, const Spacing& spacing, Effort& effor
 
         // In a hurry it keeps to the first, the middle and the last try.
         const bool isSkipped = effort.isSpent() && tries % (mostTries / 2) != 1;
-        for (int round = 0; round < 3 && !isSkipped && !effort.isStopped(); ++round)
+        for (int round = 0; round < mostRounds && !isSkipped && !effort.isStopped(); ++round)
             if (!wrapLayers(graph, spacing, widest, next)) break;
         if (stacks || graph.groups.size() < 2) widest *= narrower;
         if (isSkipped || next == ranks) continue;
@@ -377,9 +381,29 @@ Drawing drawInLayers(const Digraph& graph, const Spacing& spacing, Effort& effor
     }
 
     drawer->polish();
-    drawer->uncross();
-    Drawing drawing = drawer->draw();
-    drawing.wrapped = ranks != natural;
+    return {std::move(drawer), std::ranges::max(ranks) + 1, ranks != natural};
+}
+
+} // namespace
+
+Drawing drawInLayers(const Digraph& graph, const Spacing& spacing, Effort& effort) {
+    constexpr std::size_t manyOwnStores = 3;
+    if (graph.vertices.empty()) return {};
+
+    FittedDrawer best = fittedDrawer(graph, spacing, effort);
+
+    // Where rows wrap, the lines to the last layer must wind through them.
+    Spacing following = spacing;
+    following.storesFollow = true;
+    if (best.wrapped && !spacing.forWindow && !effort.isSpent() &&
+        ownersOfStores(graph).size() >= manyOwnStores)
+        if (FittedDrawer other = fittedDrawer(graph, following, effort);
+            other.drawer->cost() < best.drawer->cost() && other.layers <= best.layers + 1)
+            best = std::move(other);
+
+    best.drawer->uncross();
+    Drawing drawing = best.drawer->draw();
+    drawing.wrapped = best.wrapped;
     return drawing;
 }
 

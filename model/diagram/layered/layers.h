@@ -92,8 +92,9 @@ struct Spacing {
     double widest = 0;       // A wider layer wraps.
     double fill = 0;         // Vertices without arcs fill the layers up to this width.
     Point stretch = {1, 1};
-    bool stems = false;     // As Input::stems.
-    bool forWindow = false; // Aligns left edges, and spends little work on lines.
+    bool stems = false;        // As Input::stems.
+    bool storesFollow = false; // A store with one caller stands right below it, and not last.
+    bool forWindow = false;    // Aligns left edges, and spends little work on lines.
 };
 
 struct Drawing {

@@ -155,6 +155,17 @@ std::vector<LayerWidths> widthsOfLayers(const Cells& cells, const Digraph& graph
 
 } // namespace
 
+std::map<std::size_t, std::size_t> ownersOfStores(const Digraph& graph) {
+    std::vector<int> arcs(graph.vertices.size());
+    for (const Arc& arc : graph.arcs) ++arcs[arc.from], ++arcs[arc.to];
+
+    std::map<std::size_t, std::size_t> owners;
+    for (const Arc& arc : graph.arcs)
+        if (arcs[arc.to] == 1 && graph.vertices[arc.to].stands == Stands::Last)
+            owners[arc.to] = arc.from;
+    return owners;
+}
+
 Indices ranksOf(const Digraph& graph, const Spacing& spacing) {
     const Indices order = callOrder(graph);
     const std::size_t count = order.size();
@@ -178,7 +189,8 @@ Indices ranksOf(const Digraph& graph, const Spacing& spacing) {
             ranks[v] = graph.vertices[v].stands == Stands::First ? 0 : 1;
     const std::size_t last = followCallers(order, next, ranks);
     for (const std::size_t v : order)
-        if (called[v] && next[v].empty() && graph.vertices[v].stands == Stands::Last)
+        if (called[v] && next[v].empty() && graph.vertices[v].stands == Stands::Last &&
+            !(spacing.storesFollow && gains[v] == 1))
             ranks[v] = last;
 
     for (const std::size_t v : order)
@@ -215,12 +227,18 @@ bool wrapLayers(const Digraph& graph, const Spacing& spacing, double widest, Ind
                           cell.up.empty() ? 0 : cell.up.front().other);
     });
 
+    // Stores leave their layer with their owners' rows, so later layers must be measured again.
+    const auto isTooWide = [&](const LayerWidths& layer) {
+        return layer.whole - spacing.between > widest;
+    };
+    const auto first = std::size_t(std::ranges::find_if(widths, isTooWide) - widths.begin());
+
     Indices rows(ranks.size());
     std::vector<double> dealt(cells.layers);
     for (const std::size_t v : order) {
         const std::size_t layer = ranks[v];
         const auto [whole, boxes, uncalled] = widths[layer];
-        if (whole - spacing.between <= widest) continue;
+        if (!isTooWide(widths[layer]) || (spacing.storesFollow && layer != first)) continue;
 
         // Vertices without callers wrap first, so that one caller's targets stay side by side.
         if (whole - uncalled - spacing.between <= widest && uncalled < boxes - 1) {
@@ -236,7 +254,13 @@ bool wrapLayers(const Digraph& graph, const Spacing& spacing, double widest, Ind
     }
 
     const Indices before = ranks;
-    renumber(ranks, [&](std::size_t v) { return std::pair(before[v], rows[v]); });
+    const auto owners =
+        spacing.storesFollow ? ownersOfStores(graph) : std::map<std::size_t, std::size_t>();
+    renumber(ranks, [&](std::size_t v) {
+        const bool follows = owners.contains(v) && before[owners.at(v)] == first;
+        const std::size_t leader = follows ? owners.at(v) : v;
+        return std::tuple(before[leader], rows[leader], follows);
+    });
     return ranks != before;
 }
 
