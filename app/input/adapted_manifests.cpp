@@ -88,6 +88,15 @@ base::Json filledValue(const std::string& field, const std::string& text) {
     return text;
 }
 
+// All get one value, so selectors go on matching.
+void findInLabels(const base::Json& labels, const base::Json::json_pointer& at,
+                  std::map<std::string, base::Json>& filled) {
+    if (labels.is_string() && labels.get<std::string>().find_first_of("$<{") != std::string::npos)
+        filled[at.to_string()] = "unknown";
+    if (labels.is_object())
+        for (const auto& item : labels.items()) findInLabels(item.value(), at / item.key(), filled);
+}
+
 void findPlaceholders(const base::Json& value, const base::Json::json_pointer& at,
                       std::map<std::string, base::Json>& filled) {
     for (const auto& item : value.items()) {
@@ -95,6 +104,8 @@ void findPlaceholders(const base::Json& value, const base::Json::json_pointer& a
         const bool isFreeText =
             base::isListed(item.key(), "data stringData labels annotations selector");
         if (part.is_structured() && !isFreeText) findPlaceholders(part, at / item.key(), filled);
+        if (part.is_object() && base::isListed(item.key(), "labels selector"))
+            findInLabels(part, at / item.key(), filled);
         if (!part.is_string()) continue;
 
         if (base::Json other = filledValue(item.key(), part); other != part)
@@ -109,7 +120,8 @@ std::map<std::string, base::Json> placeholdersIn(const base::Json& manifest) {
 
     // A chart leaves the image to its user. A patch does not name it at all.
     for (const api::Located& container : api::containersOf(manifest))
-        if (container.value.contains("image") && container.text("image").empty())
+        if (const std::string image = container.text("image");
+            container.value.contains("image") && (image.empty() || image.starts_with(':')))
             filled[container.pointer + "/image"] = api::idOf(manifest).name;
     return filled;
 }

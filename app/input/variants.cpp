@@ -124,8 +124,9 @@ struct Candidate {
     }
 
     bool isEnvironment() const {
-        return !workloads.empty() &&
-               base::isListed(folder.filename().string(),
+        const std::string name = folder.filename().string();
+        return !sources.empty() &&
+               base::isListed(name.substr(name.find_last_of("-_") + 1),
                               "dev development prod production qa stage staging uat");
     }
 
@@ -273,6 +274,41 @@ Variants leaveOutAddOns(const Folder& root, const std::string& wanted,
                         : base::isAmong(root / namespaceOf(*source), choice.others);
     });
     return choice;
+}
+
+// Returns the folder of examples or tests that a source lies in, or an empty path.
+Folder examplesFolderOf(const Folder& root, const ManifestSource& source) {
+    Folder folder = root;
+    for (const Folder& name : source.folder.lexically_relative(root)) {
+        folder /= name;
+        const std::string word = name.string();
+        if (base::isListed(word, "doc docs e2e test testdata tests") ||
+            word.starts_with("example") || word.starts_with("sample"))
+            return folder;
+    }
+    return {};
+}
+
+// They count as other applications, unless they have most of the workloads, or one is wanted.
+Variants leaveOutExamples(const Folder& root, const std::string& wanted,
+                          std::vector<const ManifestSource*>& sources) {
+    Candidate own{root}, examples{root};
+    std::set<Folder> folders;
+    for (const ManifestSource* source : sources) {
+        const Folder folder = examplesFolderOf(root, *source);
+        (folder.empty() ? own : examples).add(*source);
+        if (!folder.empty()) folders.insert(folder);
+    }
+
+    const auto isWanted = [&](const ManifestSource* source) {
+        return std::ranges::contains(source->path.lexically_relative(root), Folder(wanted));
+    };
+    if (own.workloads.size() <= examples.workloads.size() ||
+        std::ranges::any_of(examples.sources, isWanted))
+        return {};
+
+    sources = own.sources;
+    return {.chosen = root, .others = {folders.begin(), folders.end()}, .areApplications = true};
 }
 
 class VariantChooser {
@@ -439,6 +475,8 @@ std::vector<Variants> chooseVariants(const Folder& root, const std::string& want
         all.push_back(&source);
     }
     const Variants addOns = leaveOutAddOns(root, wanted, all);
+    const Variants examples =
+        leaveOutExamples(root, wanted.empty() ? wanted : lastNameOf(wanted), all);
 
     VariantChooser chooser(wanted.empty() ? wanted : lastNameOf(wanted));
     const Candidate chosen = chooser.chooseIn(root, all);
@@ -455,7 +493,8 @@ std::vector<Variants> chooseVariants(const Folder& root, const std::string& want
 
     // The choice among the files of a folder that is left out is of no interest.
     std::vector<Variants> choices = chooser.choices();
-    if (!addOns.others.empty()) choices.push_back(addOns);
+    for (const Variants& aside : {addOns, examples})
+        if (!aside.others.empty()) choices.push_back(aside);
     std::erase_if(choices, [&](const Variants& choice) {
         return base::isAmong(choice.chosen, droppedFiles);
     });

@@ -4,6 +4,7 @@
 #include "app/picture/film.h"
 #include "app/picture/picture_document.h"
 #include "app/playback/told_write.h"
+#include "application/graph_maker.h"
 #include "document/manifests.h"
 #include "manifest/image_remarks.h"
 #include "views/style/trace_words.h"
@@ -67,6 +68,7 @@ std::shared_ptr<views::ExportSource> clipboardSourceOf(ClusterThread& thread) {
     auto source = std::make_shared<views::ExportSource>();
     source->frame = thread.moment()->frame;
     putApplication(*source, thread.player()->history());
+    source->frame.writtenApplication = application::asWritten(*source->frame.wholeApplication);
     return source;
 }
 

@@ -320,4 +320,17 @@ std::shared_ptr<const Graph> GraphMaker::make(const store::Root& root,
     return memory.graph;
 }
 
+std::shared_ptr<const Graph> asWritten(const Graph& running) {
+    std::vector<base::Json> manifests;
+    for (const Node& node : running.nodes)
+        if (!node.generated && node.manifest && !node.as<Other>())
+            manifests.push_back(*node.manifest);
+
+    const auto written = std::make_shared<Graph>(*graphOf(manifests));
+    written->leftOut = running.leftOut;
+    written->others = running.others;
+    written->foundCalls = running.foundCalls;
+    return written;
+}
+
 } // namespace maqueta::application

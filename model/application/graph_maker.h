@@ -16,6 +16,9 @@ namespace maqueta::application {
 // "default". Missing namespaces, CustomResourceDefinitions and ServiceAccounts are not reported.
 std::shared_ptr<const Graph> graphOf(const std::vector<base::Json>& manifests);
 
+// Returns the graph of a running cluster's manifests, without what its controllers have made.
+std::shared_ptr<const Graph> asWritten(const Graph& running);
+
 // Returns the objects in these namespaces, with the volumes of their claims. The rest is listed in
 // leftOut. Calls to other namespaces are dropped without reporting a problem.
 Graph restricted(const Graph& graph, const std::vector<std::string>& namespaces);

@@ -177,6 +177,75 @@ private Q_SLOTS:
         QCOMPARE(callsIn("pub.json"), "bar>db? cook>bar?@secret.example:4");
     }
 
+    void aClientLibraryCallsTheStoreOfItsProduct() {
+        const QByteArray shared = "envFrom: [{configMapRef: {name: all}}],";
+        writeIn("mill/all.yaml",
+                workload("miller", {}, shared) + workload("porter", {}, shared) +
+                    workload("bell-ringer") + workload("sacks", "postgres:17") +
+                    workload("chute", "rabbitmq:4") +
+                    "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: all}, "
+                    "data: {SPRING_DATASOURCE_URL: 'jdbc:postgresql://sacks:80/a', MOOD: calm}}\n");
+        writeIn("mill/miller/pom.xml", "<project>\n<artifactId>postgresql</artifactId>\n");
+        writeIn("mill/porter/go.mod", "require github.com/jackc/pgx v5 // indirect\n");
+        writeIn("mill/bell_ringer_system/requirements.txt", "pika==1.3\nredis==5\n");
+
+        draw("--apply mill --no-state --to mill.json");
+        QCOMPARE(callsIn("mill.json"),
+                 "bell-ringer>chute?@bell_ringer_system/requirements.txt:1 miller>sacks?");
+    }
+
+    void aComposeFileNamesStoresButTheManifestsHaveTheLastWord() {
+        writeIn("post/all.yaml", workload("clerk", {}, variable("MAIL_HOST", "smtp.example.com")) +
+                                     workload("trap") + workload("bags", "mysql:9") +
+                                     workload("spare", "mysql:9"));
+        writeIn("post/compose.yaml", "services:\n  clerk:\n    build: .\n    depends_on:\n"
+                                     "    - trap\n    - bags\n    environment:\n"
+                                     "      MAIL_HOST: trap\n    networks:\n    - spare\n");
+        writeIn("post/trap/public/.env", "DB_URL=mysql://spare:80\n");
+
+        draw("--apply post --no-state --to post.json");
+        QCOMPARE(callsIn("post.json"), "clerk>bags?@compose.yaml:6");
+    }
+
+    void aStoreThatIsNamedAfterOneIsNotGuessedForOthers() {
+        const QByteArray secret =
+            "env: [{name: DATABASE_URL, valueFrom: {secretKeyRef: {name: keys, key: url}}}],";
+        write("own.yaml", workload("till", {}, secret) + workload("door", {}, secret) +
+                              workload("mongo-till", "mongo:8"));
+
+        draw("--apply own.yaml --no-state --to own.json");
+        QCOMPARE(callsIn("own.json"), "door>DATABASE_URL? till>mongo-till?");
+    }
+
+    void anAddressWithoutAServiceMeansItsNamesakeOrIsSwitchedOff() {
+        write("club.yaml", workload("club-hall", {}, R"(env: [
+  {name: BAR_URL, value: 'http://bar'}, {name: GYM_URL, value: 'http://club-gym'},
+  {name: POOL_URL, value: 'http://pool'}, {name: POOL_ENABLED, value: 'false'},
+  {name: TRACE_URL, value: 'http://jaeger-collector:4318'}],)") +
+                               workload("club-bar") + workload("club-spa"));
+
+        draw("--apply club.yaml --no-state --to club.json");
+        QCOMPARE(callsIn("club.json"), "club-hall>club-bar?");
+        draw("--apply club.yaml --no-state --to club.svg");
+        const QByteArray figure = read("club.svg");
+        QCOMPARE(figure.count(">not in the manifests<"), 1);
+        QVERIFY(figure.contains("gym<") && !figure.contains("no such Service"));
+    }
+
+    void examplesAreAnotherApplicationAndLabelsMayHavePlaceholders() {
+        writeIn("loom/k8s/all.yaml",
+                workload("warp").replace("labels: {app", "labels: {env: '${ENV}', app") +
+                    workload("weft", "':latest'"));
+        writeIn("loom/docs/examples/all.yaml", workload("sampler"));
+
+        QVERIFY(draw("--apply loom --to loom.svg").errors.contains("left out: docs"));
+        QVERIFY(!read("loom.svg").contains("sampler") && !read("loom.svg").contains("Invalid"));
+        QCOMPARE(run("--apply loom --subject workloads --at 1m --to loom.mmd").status, 0);
+        QVERIFY(read("loom.mmd").contains("warp"));
+        draw("--apply loom --variant docs --no-state --to loom.json");
+        QVERIFY(read("loom.json").contains("sampler"));
+    }
+
     void aVariableTellsOfAStoreWhoseAddressIsSecret() {
         const auto secret = [](const QByteArray& name) {
             return "env: [{name: " + name + ", valueFrom: {secretKeyRef: {name: own, key: k}}}],";
@@ -283,13 +352,18 @@ private Q_SLOTS:
         QCOMPARE(read("open.mmd").count("-->"), 5); // Visitors, their entry, and three calls.
     }
 
-    void aMissingClaimGetsADiskThatTheLostWorkerHolds() {
+    void aMissingClaimGetsADiskThatTheLostWorkerHoldsUntilItReturns() {
         write("kept.yaml",
               workload("db", "redis:7", {},
                        "volumes: [{name: v, persistentVolumeClaim: {claimName: hay}}],"));
 
         QCOMPARE(draw("--apply kept.yaml --lose worker --to k.html").status, 0);
         QVERIFY(read("k.html").contains("its disk is still attached to another node"));
+        QVERIFY(read("k.html").contains(" is back, with 1 pod."));
+
+        write("free.yaml", workload("web"));
+        draw("--apply free.yaml --lose worker --to f.html");
+        QVERIFY(read("f.html").contains("replaced") && !read("f.html").contains(" is back"));
     }
 
     void chartsThatAreNamedByTheirReleaseKeepApart() {
@@ -360,6 +434,18 @@ private Q_SLOTS:
 
         draw("--apply teams.yaml --no-state --split --to teams.svg");
         QCOMPARE(read("teams.svg").count(">3 parts<"), 25);
+    }
+
+    void thePictureOfALongRunIsThatOfItsSavedFile() {
+        write("long.yaml", workload("web") + workload("api"));
+        write("cut.jsonl", R"({"at": "30s", "act": "power-off", "machine": "worker-1"})");
+        const QString how = "--apply long.yaml --script cut.jsonl --subject workloads ";
+
+        QCOMPARE(run(how + "--at 8m --with-secrets --to long.svg").status, 0);
+        QVERIFY(read("long.svg").contains("replaced"));
+        run(how + "--at 8m --no-document --to first.png");
+        run("long.svg --subject workloads --no-document --to again.png");
+        QVERIFY(!read("first.png").isEmpty() && read("first.png") == read("again.png"));
     }
 
     void everyExportAdaptsAndNoneIsEmpty() {

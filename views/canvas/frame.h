@@ -41,6 +41,8 @@ struct Frame {
     std::shared_ptr<const application::Graph> application;
     // For figures, which also show what the cluster has refused. Only an export's frame has it.
     std::shared_ptr<const application::Graph> wholeApplication;
+    // It is asWritten() of that, which takes too long for the window's thread. It may be null.
+    std::shared_ptr<const application::Graph> writtenApplication;
     // Sorted by seq. What was sent or happened shortly before the picture's moment, and the beats
     // that opened waits which still run; more does no harm.
     std::shared_ptr<const std::vector<cluster::Transit>> transits;

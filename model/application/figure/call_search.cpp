@@ -1,6 +1,9 @@
 #include "application/figure/call_search.h"
 
+#include "api/view/manifests.h"
 #include "api/view/references.h"
+#include "application/figure/other_kinds.h"
+#include "application/figure/source_lines.h"
 #include "application/figure/tiers.h"
 #include "application/finding/addresses.h"
 #include "base/strings.h"
@@ -10,95 +13,21 @@
 namespace maqueta::application {
 namespace {
 
-bool isHostLetter(char c) {
-    return base::isLetter(c) || base::isDigit(c) || c == '-' || c == '.' || c == '_';
-}
-
-bool isWrittenAsAddress(std::string_view before, std::string_view after) {
-    const bool hasScheme =
-        before.ends_with("://") || (before.ends_with('@') && base::contains(before, "://"));
-    const bool hasPort =
-        after.size() > 2 && after[0] == ':' && base::isDigit(after[1]) && base::isDigit(after[2]);
-    const bool isImage =
-        before.ends_with('/') || base::contains(before, "image") || before.starts_with("from ");
-    return hasScheme ? !base::contains(after.substr(0, after.find_first_of("/ \"")), '@')
-                     : hasPort && !isImage;
-}
-
-// It is a whole value, and no name in the code.
-bool isGivenAsHost(std::string_view before, std::string_view after) {
-    constexpr std::string_view quotes = "\"'`";
-    const bool isQuoted = !before.empty() && base::contains(quotes, before.back()) &&
-                          after.starts_with(before.back());
-    const std::string_view next = base::trimmed(after, "\"'`, ");
-    const std::size_t digits = std::min(next.find_first_not_of("0123456789"), next.size());
-    const bool hasPortNext = digits > 1 && (digits == next.size() || !base::isLetter(next[digits]));
-    if (isQuoted && hasPortNext) return true;
-
-    const std::string_view key = base::trimmed(before, " \t-");
-    const bool endsSetting =
-        (key.ends_with(':') || key.ends_with('=')) &&
-        (after.empty() || after.starts_with('}') || (after.starts_with(';') && after.size() > 1));
-    const auto isNear = [&](std::string_view word) { return base::contains(before, word); };
-    return (isQuoted || endsSetting) &&
-           std::ranges::any_of(base::wordsOf("addr broker client( connect dial endpoint host "
-                                             "server datasource upstream uri url"),
-                               isNear);
-}
-
-// DB_URL is no word of ORDERS_DB_URL.
-bool hasWord(std::string_view line, std::string_view word) {
-    const auto isInName = [&](std::size_t at) {
-        return at < line.size() && isHostLetter(line[at]) && line[at] != '.';
-    };
-    for (std::size_t at = line.find(word); at != line.npos; at = line.find(word, at + 1))
-        if (!isInName(at - 1) && !isInName(at + word.size())) return true;
-    return false;
-}
-
-// Returns 80 of ":80/api", or 0.
-std::int32_t portAtStartOf(std::string_view text) {
-    if (!text.starts_with(':')) return 0;
-    return finding::portNumberOf(text.substr(1, text.find_first_not_of("0123456789", 1) - 1));
-}
-
 // Others name its address to let browsers in, and to send them there.
 bool mayHavePages(const ObjectId& workload) {
     return std::ranges::any_of(base::wordsOf("admin client dashboard front portal site ui web"),
                                [&](std::string_view word) { return workload.name.contains(word); });
 }
 
-bool isCommentLine(std::string_view line) {
-    return std::ranges::any_of(std::array{"#", "//", "* ", "/*", "<!--"},
-                               [&](const char* sign) { return line.starts_with(sign); });
+bool listsLibraries(std::string_view path) {
+    return path.ends_with(".csproj") ||
+           base::isListed(path.substr(path.rfind('/') + 1),
+                          "build.gradle build.gradle.kts Cargo.toml composer.json Gemfile go.mod "
+                          "package.json Pipfile pom.xml pyproject.toml requirements.txt");
 }
 
-// Returns the word behind the first such key of a YAML text.
-std::string_view valueAfter(std::string_view text, std::string_view key) {
-    const std::size_t at = text.find(key);
-    if (at == std::string_view::npos) return {};
-
-    const std::string_view rest = text.substr(at + key.size());
-    return base::trimmed(rest.substr(0, rest.find_first_of(",}\n")), " \t\r\"'");
-}
-
-// Returns "DB_URL" of `export DB_URL=…`, `"DB_URL": …` and `- DB_URL=…`, or an empty text.
-std::string keyOfLine(std::string_view line) {
-    constexpr std::size_t longestKey = 60;
-    const std::size_t sign = line.find_first_of("=:");
-    if (sign == std::string_view::npos || line.substr(sign).starts_with("://")) return {};
-
-    const std::string_view before = base::trimmed(line.substr(0, sign), " \t\"'");
-    const auto first = std::find_if_not(before.rbegin(), before.rend(), isHostLetter).base();
-    std::string key(first, before.end());
-    return key.size() <= longestKey ? key : std::string();
-}
-
-// Samples have such names, and the others mean the computer of a developer.
-bool isPlaceholderHost(std::string_view host) {
-    return !base::contains(host, '.') || base::contains(host, ".svc") || host.starts_with("your") ||
-           host.starts_with("localhost") || host.ends_with(".local") ||
-           host.ends_with("docker.internal");
+bool isServedToBrowsers(std::string_view path) {
+    return path.contains("/public/") || path.contains("/static/") || path.contains("/wwwroot/");
 }
 
 bool isCustomVersion(std::string_view apiVersion) {
@@ -114,7 +43,10 @@ CallSearch::CallSearch(const Graph& graph) : graph_(graph), names_(graph), store
         if (!node.as<Workload>()) continue;
 
         for (const std::int32_t port : node.as<Workload>()->ports) listeners_[port].insert(node.id);
-        if (!isKnownStore(node)) noteMissingKeys(node);
+        if (!node.manifest || isKnownStore(node)) continue;
+
+        noteMissingKeys(node);
+        noteGivenKeys(node);
     }
 
     for (const Edge& edge : graph.edges) {
@@ -133,8 +65,6 @@ CallSearch::CallSearch(const Graph& graph) : graph_(graph), names_(graph), store
 }
 
 void CallSearch::noteMissingKeys(const Node& workload) {
-    if (!workload.manifest) return;
-
     for (const api::Reference& reference : api::referencesOf(*workload.manifest)) {
         if (reference.isSecretInEnvironment() && reference.keys.empty())
             takeWholeSecrets_.insert(workload.id);
@@ -145,6 +75,26 @@ void CallSearch::noteMissingKeys(const Node& workload) {
 
         for (const api::Located& key : reference.keys)
             missingKeys_.emplace(key.text(), workload.id);
+    }
+}
+
+// A value with a blank to fill in is none.
+void CallSearch::noteGivenKeys(const Node& workload) {
+    const auto note = [&](const std::string& key, const std::string& value) {
+        if (!value.empty() && value.find_first_of("$<{") == value.npos)
+            givenValues_[{workload.id, key}] = base::lowerCase(value);
+    };
+
+    for (const api::Located& container : api::containersOf(*workload.manifest))
+        for (const api::Located& variable : container.all("env"))
+            note(variable.text("name"), variable.text("value"));
+
+    for (const api::Reference& reference : api::referencesOf(*workload.manifest)) {
+        const Node* map = graph_.find(reference.target);
+        if (reference.target.kind != "ConfigMap" || !map || !map->manifest) continue;
+
+        for (const auto& [key, value] : labelsAt(api::Located{*map->manifest}.at("data")))
+            if (reference.keys.empty()) note(key, value);
     }
 }
 
@@ -170,8 +120,43 @@ void CallSearch::read(const std::string& path, std::string_view text) {
     const bool isCompose =
         isOfSeveral && (base::contains(text, " image:") || base::contains(text, " build:"));
     const FoundCall find{isCompose ? ObjectId() : names_.ownerOf(path), {}, path};
+    if (!find.from.empty() && listsLibraries(path)) readLibraries(text, find);
     isManifest ? readCustomObjects(text, find) : readText(text, find);
     if (isManifest && !missingKeys_.empty()) readMissingKeys(text, find);
+}
+
+// The client of a product calls the one such store that the application has for it. Lists of
+// libraries are often copied, so they do not count where manifests give others the store's address.
+void CallSearch::readLibraries(std::string_view text, FoundCall find) {
+    for (const std::string_view whole : base::split(text, '\n')) {
+        const std::string_view line = base::trimmed(whole);
+        ++find.line;
+        const std::string_view product = isCommentLine(line) ? "" : productOfLibrary(line);
+        if (product.empty() || line.ends_with("// indirect")) continue;
+
+        const std::vector<const Node*> meant = stores_.storesFor(find.from, product);
+        const auto isGivenIt = [&](const auto& call) {
+            return call.second == meant.front()->id && !call.first.kind.ends_with("Job") &&
+                   productIn(call.first.name) != product;
+        };
+        if (meant.size() == 1 && std::ranges::none_of(certainCalls_, isGivenIt))
+            addCallOfStore(find, *meant.front());
+    }
+}
+
+// Programs also wait for those that they never call, but hardly for such a store.
+void CallSearch::readDependency(std::string_view line, const FoundCall& find) {
+    const std::set<ObjectId>& behind = behind_[serviceAt(base::trimmed(line, "-:\"' "), find.from)];
+    if (behind.size() == 1 && isKnownStore(*graph_.find(*behind.begin())))
+        addCallOfStore(find, *graph_.find(*behind.begin()));
+}
+
+// The caller then reads the key of shared settings that has this store, even if no source names it.
+void CallSearch::addCallOfStore(FoundCall find, const Node& store) {
+    find.to = store.id;
+    for (const auto& [key, service] : sharedKeys_[find.from])
+        if (service == find.to || behind_[service].contains(find.to)) find.key = key;
+    if (!find.key.empty() || !stores_.callsSuch(find.from, productOf(store))) add(std::move(find));
 }
 
 // A Secret is often kept out of the manifests, and an example of it lies beside them.
@@ -237,6 +222,7 @@ void CallSearch::readCustomObjects(std::string_view text, FoundCall find) {
 void CallSearch::readText(std::string_view text, FoundCall find) {
     const bool hasOwner = !find.from.empty();
     std::size_t headingIndent = 0;
+    std::optional<std::size_t> dependsOnIndent; // Within that list of a Compose file.
     for (const std::string_view whole : base::split(text, '\n')) {
         const std::string_view line = base::trimmed(whole);
         ++find.line;
@@ -247,6 +233,11 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
             find.from = line.ends_with(':') ? names_.named(line) : ObjectId();
             headingIndent = indent;
         }
+
+        if (indent <= dependsOnIndent && !line.starts_with('-')) dependsOnIndent.reset();
+        if (dependsOnIndent && !find.from.empty()) readDependency(line, find);
+        if (line == "depends_on:") dependsOnIndent = indent;
+
         if (hasOwner) readSharedKeys(line, find);
         if (hasOwner && takeWholeSecrets_.contains(find.from)) readStoreVariables(line, find);
         readLine(line, find);
@@ -298,7 +289,8 @@ void CallSearch::readLine(std::string_view line, FoundCall find) {
         if (word.empty() || !mayBeHost) continue;
 
         find.key = line.find_first_of("=:") < begin ? keyOfLine(line) : std::string();
-        if (finding::mayNameServer(find.key) && !finding::isForBrowsers(find.key))
+        if (finding::mayNameServer(find.key) && !finding::isForBrowsers(find.key) &&
+            !isOverridden(find, word))
             readHost(word, before, after, find);
     }
 }
@@ -325,10 +317,16 @@ void CallSearch::readOutside(std::string_view line, FoundCall find) {
             !serviceAt(address.host, find.from).empty() || hasServer(find.from, find.outside))
             continue;
 
-        find.to = outside_.idOf(address.host, find.key);
+        find.to = outside_.idOf(address.host, find.key, address.scheme);
         find.isAddress = true;
         add(find);
     }
+}
+
+// The value that the manifests give a variable replaces that of any other file.
+bool CallSearch::isOverridden(const FoundCall& find, std::string_view host) const {
+    const auto given = givenValues_.find({find.from, find.key});
+    return given != givenValues_.end() && !given->second.contains(host);
 }
 
 bool CallSearch::hasServer(const ObjectId& caller, Outside what) const {
@@ -351,8 +349,13 @@ void CallSearch::add(FoundCall find) {
         return;
 
     if (behind.size() == 1) find.to = *behind.begin();
+    if (const Node* target = graph_.find(find.to);
+        target && isKnownStore(*target) && isServedToBrowsers(find.file))
+        return;
+
     const std::string caller = find.from.empty() ? '~' + find.file : find.from.text();
     const auto [known, isNew] = finds_.try_emplace({caller, find.to}, find);
+    if (find.key.empty()) find.key = known->second.key;
     if (find.isAddress && !known->second.isAddress) known->second = std::move(find);
 }
 

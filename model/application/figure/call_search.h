@@ -1,6 +1,6 @@
 // Searches texts beside the manifests, such as settings and sources, for the names of Services as
-// hosts, and for stores and queues outside the cluster. It parses no language, so what it finds is
-// only a suggestion.
+// hosts, for stores and queues outside the cluster, and for the client libraries of those inside.
+// It parses no language, so what it finds is only a suggestion.
 #pragma once
 
 #include "application/figure/found_calls.h"
@@ -26,8 +26,11 @@ public:
 
 private:
     void noteMissingKeys(const Node& workload);
+    void noteGivenKeys(const Node& workload);
 
     void readText(std::string_view text, FoundCall find);
+    void readLibraries(std::string_view text, FoundCall find);
+    void readDependency(std::string_view line, const FoundCall& find);
     void readCustomObjects(std::string_view text, FoundCall find);
     void readMissingKeys(std::string_view text, FoundCall find);
     void readSharedKeys(std::string_view line, FoundCall find);
@@ -40,6 +43,8 @@ private:
                   FoundCall find);
     void readOutside(std::string_view line, FoundCall find);
     bool hasServer(const ObjectId& caller, Outside what) const;
+    bool isOverridden(const FoundCall& find, std::string_view host) const;
+    void addCallOfStore(FoundCall find, const Node& store);
     void add(FoundCall find);
 
     const Graph& graph_;
@@ -50,6 +55,7 @@ private:
     std::multimap<std::string, ObjectId> missingKeys_;
     // For each workload, the keys of shared settings that it may read, with the Services in them.
     std::map<ObjectId, std::set<std::pair<std::string, ObjectId>>> sharedKeys_;
+    std::map<std::pair<ObjectId, std::string>, std::string> givenValues_; // By the manifests.
     OutsideNames outside_;
     WorkloadNames names_;
     StoreGuesser stores_;

@@ -4,8 +4,11 @@
 #include "application/figure/corrections.h"
 #include "application/figure/guesses.h"
 #include "application/figure/other_kinds.h"
+#include "application/figure/tiers.h"
+#include "application/figure/workload_names.h"
 #include "application/finding/addresses.h"
 #include "application/finding/remedies.h"
+#include "base/strings.h"
 
 namespace maqueta::application {
 namespace {
@@ -31,25 +34,99 @@ void findMisspeltAccounts(Graph& graph) {
     }
 }
 
-// Manifests without a namespace get theirs when they are applied, and an address may tell which.
-void followAddressesIntoDefault(Graph& graph) {
-    std::set<std::string> namespaces;
-    for (const Node& node : graph.nodes)
-        if (node.as<Service>()) namespaces.insert(node.id.ns);
+// Names get their namespace, and often a prefix, only when they are deployed. So an address that
+// names no Service likely means the workload that is called so.
+class NamesakeFinder {
+public:
+    explicit NamesakeFinder(const Graph& graph)
+        : graph_(graph), names_(graph, WorkloadNames::Stores::With) {
+        for (const Edge& edge : graph.edges) {
+            if (edge.type == EdgeType::Calls && !edge.guessed) calls_.emplace(edge.from, edge.to);
+            if (edge.type != EdgeType::Selects) continue;
 
+            services_.emplace(edge.to, edge.from);
+            if (edge.from.ns != "default") chosenNamespaces_.insert(edge.from.ns);
+        }
+    }
+
+    // Returns the Service that a workload means, or an empty id.
+    ObjectId meantBy(const Problem& problem) const {
+        const ObjectId& asked = problem.target;
+        if (problem.kind != Problem::Kind::Service || problem.certain ||
+            !graph_.find(problem.object)->podLabels())
+            return {};
+
+        const auto named = services_.find(names_.named(asked.name));
+        const ObjectId service =
+            named == services_.end() ? ObjectId{"Service", "default", asked.name} : named->second;
+        const bool isElsewhere = service.ns != asked.ns && chosenNamespaces_.contains(service.ns) &&
+                                 chosenNamespaces_.contains(asked.ns);
+        return graph_.find(service) && !isElsewhere ? service : ObjectId();
+    }
+
+    // A guess neither leads back to its caller, nor opposes a known call.
+    bool mayGuess(const Problem& problem) const {
+        const ObjectId target = names_.named(problem.target.name);
+        const auto own = services_.find(problem.object);
+        return target != problem.object &&
+               (own == services_.end() || !calls_.contains({target, own->second}));
+    }
+
+private:
+    const Graph& graph_;
+    const WorkloadNames names_;
+    std::map<ObjectId, ObjectId> services_; // By workload.
+    std::set<std::pair<ObjectId, ObjectId>> calls_;
+    std::set<std::string> chosenNamespaces_;
+};
+
+void followAddressesToNamesakes(Graph& graph) {
+    if (!base::findBy(graph.problems, &Problem::kind, Problem::Kind::Service)) return;
+
+    const NamesakeFinder finder(graph);
     std::erase_if(graph.problems, [&](const Problem& problem) {
-        const ObjectId namesake{"Service", "default", problem.target.name};
-        if (problem.kind != Problem::Kind::Service || namespaces.contains(problem.target.ns) ||
-            !graph.find(namesake) || !graph.find(problem.object)->podLabels())
-            return false;
+        const ObjectId service = finder.meantBy(problem);
+        if (!service.empty() && finder.mayGuess(problem))
+            graph.edges.push_back({.type = EdgeType::Calls,
+                                   .from = problem.object,
+                                   .to = service,
+                                   .port = problem.port,
+                                   .origin = EdgeOrigin::Variable,
+                                   .found = problem.message,
+                                   .guessed = true});
+        return !service.empty();
+    });
+}
 
-        graph.edges.push_back({.type = EdgeType::Calls,
-                               .from = problem.object,
-                               .to = namesake,
-                               .port = problem.port,
-                               .origin = EdgeOrigin::Variable,
-                               .guessed = true});
-        return true;
+// Programs have the address of a tracer, whether or not the cluster has one.
+void dropMissingMonitors(Graph& graph) {
+    std::erase_if(graph.problems, [](const Problem& problem) {
+        return problem.kind == Problem::Kind::Service && !problem.certain &&
+               namesMonitor(problem.target.name);
+    });
+}
+
+// A custom kind may only seem to run pods. Beside an application, a line has to show that it does.
+void dropLoneCustomObjects(Graph& graph, const SideFile& side) {
+    const auto isCall = [](const Edge& edge) { return edge.type == EdgeType::Calls; };
+    if (std::ranges::count_if(graph.edges, isCall) < 3) return;
+
+    std::set<ObjectId> joined;
+    for (const Edge& edge : graph.edges) {
+        const bool isOfPods =
+            graph.find(edge.from)->podLabels() && graph.find(edge.to)->podLabels();
+        const bool isAmongCustom = isOfPods && !edge.from.group.empty() && !edge.to.group.empty();
+        if (edge.type != EdgeType::Uses && !isAmongCustom) joined.insert({edge.from, edge.to});
+    }
+
+    const auto isCorrected = [&](const ObjectId& id) {
+        const auto isOfIt = [&](const auto& correction) { return isCalled(id, correction.first); };
+        return side.layout.boxes.contains(id.text()) || std::ranges::any_of(side.labels, isOfIt) ||
+               std::ranges::any_of(side.roles, isOfIt) || std::ranges::any_of(side.groups, isOfIt);
+    };
+    graph.remove([&](const Node& node) {
+        return node.as<Other>() && node.podLabels() && !joined.contains(node.id) &&
+               !isKnownStore(node) && !isMonitor(node) && !isCorrected(node.id);
     });
 }
 
@@ -86,10 +163,12 @@ Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& sid
     addOtherKinds(graph, detail == Detail::Full);
     resolveByOperators(graph);
     findMisspeltAccounts(graph);
-    followAddressesIntoDefault(graph);
+    followAddressesToNamesakes(graph);
+    if (detail != Detail::Full) dropMissingMonitors(graph);
     noteMainPorts(graph);
     addGuessedCalls(graph);
     applySideFile(side, graph);
+    if (detail != Detail::Full) dropLoneCustomObjects(graph, side);
     // A guess that a policy forbids was probably wrong.
     std::erase_if(graph.edges,
                   [](const Edge& edge) { return edge.guessed && !edge.refusedBy.empty(); });

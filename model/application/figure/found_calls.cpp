@@ -2,6 +2,7 @@
 
 #include "api/view/manifests.h"
 #include "application/figure/side_file.h"
+#include "application/figure/tiers.h"
 
 namespace maqueta::application {
 namespace {
@@ -115,7 +116,11 @@ void addFoundCalls(Graph& graph) {
     graph.sort();
 }
 
-ObjectId OutsideNames::idOf(const std::string& host, const std::string& key) {
+ObjectId OutsideNames::idOf(const std::string& host, std::string key, std::string_view scheme) {
+    const std::string_view product = productIn(scheme);
+    if (!product.empty() && outsideServerAt({}, 0, key) == Outside::No)
+        key += " (" + std::string(product) + ')';
+
     const auto [name, isNew] = names_.try_emplace(host, key);
     if (isNew && ++hostsOfKey_[key] > 1) name->second += ' ' + std::to_string(hostsOfKey_[key]);
     return externalId(name->second);

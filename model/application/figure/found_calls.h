@@ -14,11 +14,11 @@ std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls, 
 void addFoundCalls(Graph& graph);
 
 // Gives each server outside the cluster one box. A host that is no secret names it. Otherwise the
-// key of its address does.
+// key of its address does, with the product if the key does not say what it is.
 class OutsideNames {
 public:
     void addPublic(const std::string& host) { names_[host] = host; }
-    ObjectId idOf(const std::string& host, const std::string& key);
+    ObjectId idOf(const std::string& host, std::string key, std::string_view scheme);
 
 private:
     std::map<std::string, std::string> names_; // By host.

@@ -27,15 +27,6 @@ std::string programOf(const Node& node) {
     return workload ? workload->mainImage.substr(0, workload->mainImage.find_last_of(":@")) : "";
 }
 
-std::string stemOfStore(std::string_view name) {
-    std::string rest;
-    for (const std::string_view word : base::wordsOf(name, "-"))
-        if (productIn(word).empty() &&
-            !base::isListed(word, "database set sql stateful statefulset"))
-            rest += word.substr(0, word.size() - (word.ends_with("db") ? 2 : 0));
-    return stemOfName(rest);
-}
-
 bool usesDaprObject(const Node& workload, const Node& settings) {
     const Labels notes = labelsAt(api::templateOf(*workload.manifest).at("metadata.annotations"));
     const auto has = [&](const char* key, const std::string& value) {
@@ -128,10 +119,17 @@ public:
 
         const std::string& name = database.id.name;
         const std::array stems{stemOfName(name.substr(0, name.rfind('-'))), stemOfStore(name)};
-        for (const Node* user : byNamespace_[database.id.ns])
-            if (base::isAmong(stemOfName(user->id.name), stems) && tierOf(*user) != Tier::Storage &&
-                !user->id.kind.ends_with("Job"))
-                add(*user, database);
+        std::vector<const Node*> namesakes, longer;
+        for (const Node* user : byNamespace_[database.id.ns]) {
+            if (tierOf(*user) == Tier::Storage || user->id.kind.ends_with("Job")) continue;
+
+            if (base::isAmong(stemOfName(user->id.name), stems)) namesakes.push_back(user);
+            if (stemOfName(base::cut(user->id.name, '-').first) == stems[1]) longer.push_back(user);
+        }
+
+        // "user-db" belongs to "user-manager", if no other name begins so.
+        for (const Node* user : namesakes.empty() && longer.size() == 1 ? longer : namesakes)
+            add(*user, database);
     }
 
     // "db-replica" copies "db-primary" or "db".

@@ -3,6 +3,7 @@
 #include "api/view/references.h"
 #include "application/figure/side_file.h"
 #include "application/figure/tiers.h"
+#include "application/figure/workload_names.h"
 #include "application/finding/addresses.h"
 #include "base/strings.h"
 
@@ -87,11 +88,18 @@ bool namesStore(std::string_view key) {
 }
 
 StoreGuesser::StoreGuesser(const Graph& graph) : graph_(graph) {
-    for (const Node& node : graph.nodes)
-        if (node.podLabels() && isKnownStore(node)) stores_.push_back(&node);
     for (const Edge& edge : graph.edges)
         if (edge.type == EdgeType::Selects || edge.type == EdgeType::Calls)
             targets_[edge.from].push_back(edge.to);
+
+    for (const Node& node : graph.nodes) {
+        const bool standsForStore =
+            node.as<Service>() && !targets_.contains(node.id) && !productOf(node).empty();
+        if (standsForStore || (node.podLabels() && isKnownStore(node)))
+            stores_.push_back(&node);
+        else if (node.podLabels())
+            stems_.insert(stemOfName(node.id.name));
+    }
 
     for (const Problem& problem : graph.problems)
         if (problem.target.kind == "Service")
@@ -101,17 +109,32 @@ StoreGuesser::StoreGuesser(const Graph& graph) : graph_(graph) {
 std::optional<FoundCall> StoreGuesser::callBy(const ObjectId& workload, const std::string& key) {
     const std::string_view product = productIn(key);
     if (callsSuch(workload, product)) return {};
-    others_[workload].insert(product);
 
-    std::vector<const Node*> meant = stores_;
-    std::erase_if(meant, [&](const Node* store) { return !mayBeMeantBy(product, *store); });
+    const std::vector<const Node*> meant = storesFor(workload, product);
     if (meant.size() > 1) return {};
+
+    others_[workload].insert(product);
     if (meant.size() == 1) return FoundCall{.from = workload, .to = meant.front()->id};
 
     const bool isQueue = outsideServerAt({}, 0, key) == Outside::Queue;
     return FoundCall{.from = workload,
                      .to = externalId(key),
                      .outside = isQueue ? Outside::Queue : Outside::Store};
+}
+
+std::vector<const Node*> StoreGuesser::storesFor(const ObjectId& workload,
+                                                 std::string_view product) const {
+    std::vector<const Node*> own, shared;
+    for (const Node* store : stores_) {
+        if (!mayBeMeantBy(product, *store)) continue;
+
+        const std::string stem = stemOfStore(store->id.name);
+        if (!stem.empty() && stemOfName(workload.name).contains(stem))
+            own.push_back(store);
+        else if (!stems_.contains(stem))
+            shared.push_back(store);
+    }
+    return own.empty() ? shared : own;
 }
 
 // A Service without pods may be any server.

@@ -18,11 +18,15 @@ public:
     // the only one of that sort, or else outside the cluster if there is none.
     std::optional<FoundCall> callBy(const ObjectId& workload, const std::string& key);
 
-private:
+    // Returns those of a product that the workload may use. A store that is named after a workload
+    // is that one's own. An empty product is any database.
+    std::vector<const Node*> storesFor(const ObjectId& workload, std::string_view product) const;
     bool callsSuch(const ObjectId& caller, std::string_view product);
 
+private:
     const Graph& graph_;
     std::vector<const Node*> stores_;
+    std::set<std::string> stems_;                       // Of the other workloads' names.
     std::map<ObjectId, std::vector<ObjectId>> targets_; // What each calls or selects.
     // The products of what each calls beyond the graph's nodes. An empty one is any database.
     std::map<ObjectId, std::set<std::string_view>> others_;

@@ -17,7 +17,7 @@ struct RoleRow {
 
 constexpr RoleRow roleTable[] = {
     {Role::Store,
-     "azure-sql-edge cassandra clickhouse clickhouse-server cockroach couchbase couchdb "
+     "azure-sql-edge cassandra chroma clickhouse clickhouse-server cockroach couchbase couchdb "
      "dynamodb-local elasticsearch etcd influxdb mariadb mariadb-galera memcached minio mongo "
      "mongodb mssql/server mssql-server-linux mysql mysql-server neo4j opensearch percona pgvector "
      "postgis postgres postgresql qdrant redis redis-cluster redis-stack redis-stack-server solr "
@@ -29,9 +29,10 @@ constexpr RoleRow roleTable[] = {
      "nats nats-streaming pulsar rabbitmq redpanda",
      "amqp amqps kafka mqtt nats pulsar sb", "1883 4222 5671 5672 6650 9092 61616"},
     {Role::Monitor,
-     "alertmanager fluent-bit fluentd grafana jaeger jaegertracing/all-in-one kibana loki "
-     "node-exporter opentelemetry-collector opentelemetry-collector-contrib "
-     "opentelemetry-collector-k8s prometheus promtail seq tempo zipkin zipkin-slim",
+     "alertmanager alloy filebeat fluent-bit fluentd grafana jaeger jaegertracing/all-in-one "
+     "kibana "
+     "logstash loki node-exporter opentelemetry-collector opentelemetry-collector-contrib "
+     "opentelemetry-collector-k8s otel prometheus promtail seq tempo zipkin zipkin-slim",
      "", "4317 9411 16686"},
     {Role::FrontEnd,
      "caddy envoy haproxy httpd kong nginx nginx-unprivileged traefik varnish wordpress"}};
@@ -47,6 +48,14 @@ constexpr std::string_view productWords[] = {"elasticsearch elastic opensearch",
                                              "redis valkey",
                                              "sqlserver mssql",
                                              "zookeeper"};
+
+// The first word of each is a product, and the others are its client libraries of other names.
+constexpr std::string_view libraryWords[] = {"kafka aiokafka kafkajs rdkafka sarama",
+                                             "mongodb mongoengine mongoose motor pymongo",
+                                             "mysql mysql2 mysqlclient mysqlconnector pymysql",
+                                             "postgres asyncpg npgsql pgx pq psycopg psycopg2",
+                                             "rabbitmq amqp091 amqplib lapin pika",
+                                             "redis aioredis ioredis jedis stackexchangeredis"};
 
 template <class Words>
 std::optional<Role> roleBy(std::string_view RoleRow::*column, const Words& words) {
@@ -106,6 +115,16 @@ std::string_view productIn(std::string_view name) {
     return {};
 }
 
+std::string_view productOfLibrary(std::string_view line) {
+    const std::string lower = base::lowerCase(line);
+    for (const std::string_view word : base::wordsOf(lower, " \t\"'()-./:<=>@[]_~")) {
+        for (const std::string_view libraries : libraryWords)
+            if (base::isListed(word, libraries)) return base::cut(libraries, ' ').first;
+        if (const std::string_view product = productIn(word); !product.empty()) return product;
+    }
+    return {};
+}
+
 std::string_view productOf(const Node& store) {
     const auto* workload = store.as<Workload>();
     const std::string_view product = productIn(workload ? workload->mainImage : store.id.kind);
@@ -127,6 +146,17 @@ bool isQueue(const Node& node) {
 
 bool isMonitor(const Node& node) {
     return roleOfNode(node) == Role::Monitor;
+}
+
+bool isRegistry(const Node& node) {
+    return std::ranges::any_of(
+        base::wordsOf("config-server configserver consul discovery eureka nacos naming-server "
+                      "service-registry"),
+        [&](std::string_view word) { return node.id.name.contains(word); });
+}
+
+bool namesMonitor(std::string_view name) {
+    return roleBy(&RoleRow::images, base::wordsOf(name, "-")) == Role::Monitor;
 }
 
 Tier tierOf(const Node& node) {

@@ -24,18 +24,32 @@ std::string stemOfName(std::string_view name) {
     return stem;
 }
 
-WorkloadNames::WorkloadNames(const Graph& graph) {
+std::string stemOfStore(std::string_view name) {
+    std::string rest;
+    for (const std::string_view word : base::wordsOf(name, "-"))
+        if (productIn(word).empty() &&
+            !base::isListed(word, "cache database set sql stateful statefulset"))
+            rest += word.substr(0, word.size() - (word.ends_with("db") ? 2 : 0));
+    return stemOfName(rest);
+}
+
+WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {
+    const auto hasName = [&](const Node& node) {
+        return stores == Stores::With || !isKnownStore(node);
+    };
+
     std::vector<const Node*> workloads;
     for (const Node& node : graph.nodes) {
-        if (!node.as<Workload>() || isKnownStore(node)) continue;
+        if (!node.as<Workload>() || !hasName(node)) continue;
 
         workloads.push_back(&node);
         add(node.id.name, node.id);
-        tables_[1][stemOfName(imageNameOf(*node.as<Workload>()))].insert(node.id);
+        if (!isKnownStore(node))
+            tables_[1][stemOfName(imageNameOf(*node.as<Workload>()))].insert(node.id);
     }
 
     for (const Edge& edge : graph.edges)
-        if (edge.type == EdgeType::Selects && !isKnownStore(*graph.find(edge.to)))
+        if (edge.type == EdgeType::Selects && hasName(*graph.find(edge.to)))
             add(edge.from.name, edge.to);
     addShortNames(workloads);
 }
@@ -67,6 +81,18 @@ ObjectId WorkloadNames::named(std::string_view name) const {
     return {};
 }
 
+// "Gateway" is the folder of "rentalgateway", and "alert_notifier_system" that of "alert-notifier".
+ObjectId WorkloadNames::resembling(std::string_view folder) const {
+    constexpr std::size_t leastLetters = 6;
+    const std::string own = stemOfName(folder);
+    std::set<ObjectId> alike;
+    for (const auto& [stem, workloads] : tables_[1])
+        if (std::min(stem.size(), own.size()) >= leastLetters &&
+            (own.starts_with(stem) || stem.ends_with(own)))
+            alike.insert(workloads.begin(), workloads.end());
+    return alike.size() == 1 ? *alike.begin() : ObjectId();
+}
+
 ObjectId WorkloadNames::ownerOf(std::string_view path) const {
     const auto [top, below] = base::cut(path, '/');
     std::vector<std::string_view> names = base::split(below, '/');
@@ -87,6 +113,8 @@ ObjectId WorkloadNames::ownerOf(std::string_view path) const {
         }
     for (const std::string_view name : names)
         if (ObjectId owner = named(name); !owner.empty()) return owner;
+    for (std::size_t i = 0; i < std::min<std::size_t>(folders, 2); ++i)
+        if (ObjectId owner = resembling(names[i]); !owner.empty()) return owner;
 
     // A repository may be called after the whole application, and only resemble one of its parts.
     const ObjectId ofTop = named(top);

@@ -9,11 +9,15 @@ namespace maqueta::application {
 
 // "Order.API", "orders" and "order-service-deployment" all give "order".
 std::string stemOfName(std::string_view name);
+// "orders-db", "ordersdb" and "mysql-orders" give "order", and "postgres" gives nothing.
+std::string stemOfStore(std::string_view name);
 
-// Stores have no names here, because a folder called "redis" or "db" holds the code of a client.
 class WorkloadNames {
 public:
-    explicit WorkloadNames(const Graph& graph);
+    // A folder called "redis" or "db" holds the code of a client, so folders are not of stores.
+    enum class Stores : std::uint8_t { Without, With };
+
+    explicit WorkloadNames(const Graph& graph, Stores stores = Stores::Without);
 
     // Returns nothing unless exactly one workload has such a name.
     ObjectId named(std::string_view name) const;
@@ -23,6 +27,7 @@ public:
 private:
     void add(std::string_view name, const ObjectId& workload, std::size_t firstTable = 0);
     void addShortNames(const std::vector<const Node*>& workloads);
+    ObjectId resembling(std::string_view folder) const;
 
     // By the letters of a name, and by its stem. The last two have the names without a prefix that
     // most share, as a figure shows them.

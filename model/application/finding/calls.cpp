@@ -209,7 +209,7 @@ public:
             // tools.
             if (call.guessed && schemesInside_.contains({call.from, address.scheme})) continue;
 
-            call.to = outsideNames_.idOf(address.host, call.key);
+            call.to = outsideNames_.idOf(address.host, call.key, address.scheme);
             if (portsOfHost[address.host].size() > 1 && call.to.name == address.host)
                 call.to.name += ':' + std::to_string(address.port);
             findings_.add(std::move(call));

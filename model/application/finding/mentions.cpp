@@ -1,6 +1,7 @@
 #include "application/finding/mentions.h"
 
 #include "api/codec/parts.h"
+#include "application/figure/store_guesses.h"
 #include "base/bytes/base64.h"
 #include "base/strings.h"
 #include "manifest/secret_placeholder.h"
@@ -86,7 +87,8 @@ constexpr std::string_view valuesOfNoHost[] = {
 bool holdsOnlyHost(const std::string& name, const std::string& value, const Address& address) {
     const std::size_t bar = name.rfind('_');
     return bar != std::string::npos && value == address.host && !base::contains(value, '.') &&
-           base::isAmong(std::string_view(name).substr(bar + 1), hostVariableEnds) &&
+           (base::isAmong(std::string_view(name).substr(bar + 1), hostVariableEnds) ||
+            namesStore(name)) &&
            !base::isAmong(std::string_view(value), valuesOfNoHost);
 }
 
@@ -98,6 +100,20 @@ const Variable* portBeside(const std::string& name, const Variables& variables) 
         if (port != variables.end()) return &port->second;
     }
     return nullptr;
+}
+
+// JAEGER_ENABLED=false and JAEGER_DISABLED=true turn JAEGER_AGENT_HOST off.
+bool isSwitchedOff(const std::string& name, const Variables& variables) {
+    const auto says = [&](const std::string& key, std::string_view value) {
+        const auto found = variables.find(key);
+        return found != variables.end() && base::lowerCase(found->second.value.text()) == value;
+    };
+
+    for (std::size_t bar = name.find('_'); bar != name.npos; bar = name.find('_', bar + 1))
+        if (const std::string subject = name.substr(0, bar);
+            says(subject + "_ENABLED", "false") || says(subject + "_DISABLED", "true"))
+            return true;
+    return false;
 }
 
 class MentionReader {
@@ -226,6 +242,8 @@ private:
             if (variable.source.found.empty()) continue;
             for (const Address& address :
                  addressesIn(variable.value.text(), name, TextSort::Value)) {
+                if (isSwitchedOff(name, variables)) break;
+
                 Mention& mention = add(variable, address);
                 mention.variable = name;
                 if (holdsOnlyHost(name, variable.value.text(), address))

@@ -13,7 +13,15 @@ bool isMisspelling(std::string_view name, std::string_view nearest) {
         if (text.size() > 2 && text[text.size() - 2] == '-') text.remove_suffix(1);
         return base::trimmed(text, "0123456789");
     };
-    return !nearest.empty() && stem(name) != stem(nearest);
+    if (nearest.empty() || stem(name) == stem(nearest)) return false;
+
+    // "shop-rag-service" and "shop-ad-service" differ in few letters, but in most of one word.
+    const auto words = base::split(name, '-'), others = base::split(nearest, '-');
+    return words.size() != others.size() ||
+           std::ranges::equal(words, others, [](std::string_view word, std::string_view other) {
+               return 2 * base::editDistance(word, other) <=
+                      std::max({word.size(), other.size(), std::size_t{2}});
+           });
 }
 
 Problem missing(Problem::Kind kind, const ObjectId& object, const ObjectId& target) {

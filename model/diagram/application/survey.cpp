@@ -247,10 +247,12 @@ void Survey::planTiers() {
 
 void Survey::planHubs() {
     constexpr std::size_t leastCallers = 6, manyCallers = 10;
+    const bool isOfFigure =
+        options().pageWidth > 0 && options().detail != application::Detail::Full;
     std::map<std::string, std::set<std::size_t>> callers; // Plans, by the key of the called one.
     for (const application::Edge& edge : graph_.edges)
         if (edge.type == EdgeType::Calls && edge.refusedBy.empty() && edge.label.empty() &&
-            !edge.guessed)
+            (!edge.guessed || isOfFigure))
             callers[plans_[homes_.at(edge.to)].key].insert(homes_.at(edge.from));
     for (std::size_t i = 0; i < plans_.size(); ++i)
         for (const std::size_t problem : plans_[i].apart)

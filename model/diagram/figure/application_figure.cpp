@@ -1,5 +1,6 @@
 #include "diagram/figure/application_figure.h"
 
+#include "base/strings.h"
 #include "diagram/figure/corrected/saved_layout.h"
 
 #include <span>
@@ -72,6 +73,24 @@ std::vector<FigureParts> stagesOf(const FigureParts& whole, const Survey& survey
     return stages;
 }
 
+// The lines of monitors and registries are worth no crossing, and no line that points back. Those
+// of other hubs are worth some.
+bool isTangled(const ArrangedFigure& tried) {
+    const std::size_t crossings = layered::crossingsOf(tried.arranged.routes);
+    const auto isOtherHub = [](const FigurePart& part) {
+        return part.isHub && !holdsData(part) && !isRegistry(part);
+    };
+    if (std::ranges::any_of(tried.figure.parts, isOtherHub))
+        return 4 * crossings > tried.figure.parts.size();
+
+    const auto axis = tried.arranged.rightwards ? &Point::x : &Point::y;
+    const auto pointsBack = [&](const layered::Route& route) {
+        const std::vector<Point>& points = route.road.points;
+        return !points.empty() && points.back().*axis < points.front().*axis;
+    };
+    return crossings > 0 || std::ranges::any_of(tried.arranged.routes, pointsBack);
+}
+
 // Parts are folded, and lines are counted, only where the page is too small for all.
 ArrangedFigure arrangedOnPage(const FigureParts& whole, const Survey& survey) {
     const std::vector<FigureParts> stages = stagesOf(whole, survey);
@@ -79,9 +98,8 @@ ArrangedFigure arrangedOnPage(const FigureParts& whole, const Survey& survey) {
         if (!mayFit(stage, survey)) continue;
 
         ArrangedFigure tried = arrangedAnew(stage, survey);
-        const bool isTangled = stage.sharedLines == SharedLines::All &&
-                               4 * layered::crossingsOf(tried.arranged.routes) > stage.parts.size();
-        if (tried.arranged.fits && !isTangled) return tried;
+        const bool hasAllLines = stage.sharedLines == SharedLines::All;
+        if (tried.arranged.fits && !(hasAllLines && isTangled(tried))) return tried;
         survey.effort() = layered::Effort(survey.options().stop);
     }
     return arrangedAnew(stages.back(), survey);
@@ -102,7 +120,8 @@ void movePathsIntoBoxes(const std::vector<std::size_t>& calls, FigureParts& figu
         FigureCall& call = figure.calls[c];
         FigurePart& target = figure.parts[call.to];
         call.pathsInBox = true;
-        target.facts.insert(target.facts.begin(), pathTexts(call).front());
+        if (const std::string paths = pathTexts(call).front(); !base::isAmong(paths, target.facts))
+            target.facts.insert(target.facts.begin(), paths);
         target.hasCounts = target.hasCounts || !call.label.empty();
     }
 }

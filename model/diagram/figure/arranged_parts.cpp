@@ -407,8 +407,10 @@ std::vector<std::string> pathTexts(const FigureCall& call) {
     if (const std::string all = base::joined(call.paths, " ");
         labelWidth(all, figureCode) <= longest)
         texts.push_back(all);
+
+    const std::string& shortest = *std::ranges::min_element(call.paths, {}, &std::string::size);
     texts.push_back(
-        firstAndCount(shortened(call.paths.front(), figureCode, longestOfOne), call.paths.size()));
+        firstAndCount(shortened(shortest, figureCode, longestOfOne), call.paths.size()));
     return texts;
 }
 

@@ -33,9 +33,12 @@ std::string& shownNameOf(FigurePart& part) {
 // Nobody has chosen the name under which a chart is rendered.
 void dropReleaseName(FigureParts& figure) {
     constexpr std::string_view release = "release-name-";
+    std::set<std::pair<FigurePart::Role, std::string>> taken;
+    for (FigurePart& part : figure.parts) taken.emplace(part.role, shownNameOf(part));
+
     for (FigurePart& part : figure.parts)
         if (std::string& name = shownNameOf(part);
-            name.starts_with(release) && !hasPartCalled(figure, name.substr(release.size())))
+            name.starts_with(release) && !taken.contains({part.role, name.substr(release.size())}))
             name.erase(0, release.size());
 }
 
@@ -48,6 +51,16 @@ void dropKindEndings(FigureParts& figure, const Workloads& workloads) {
                 name.ends_with(end) &&
                 !hasPartCalled(figure, name.substr(0, name.size() - end.size())))
                 name.erase(name.size() - end.size());
+}
+
+// A chart puts the time into the name of a Job, so that each upgrade makes a new one.
+void dropTimesOfJobs(const Workloads& workloads) {
+    constexpr std::size_t leastDigits = 8;
+    for (FigurePart* part : workloads) {
+        const std::size_t end = part->name.find_last_not_of("-0123456789") + 1;
+        if (part->node->id.kind == "Job" && end > 0 && part->name.size() > end + leastDigits)
+            part->name.erase(end);
+    }
 }
 
 // A shorter prefix is better if more names have it, or those would stay long among short ones.
@@ -67,6 +80,7 @@ std::string prefixToDrop(const std::vector<std::string>& names) {
 std::string shortenNames(const Survey& survey, FigureParts& figure, const Workloads& workloads) {
     dropReleaseName(figure);
     dropKindEndings(figure, workloads);
+    dropTimesOfJobs(workloads);
 
     std::vector<std::string> names;
     for (const FigurePart* part : workloads) names.push_back(part->name);
@@ -192,13 +206,14 @@ std::string describeUsualWorkload(const Survey& survey, const UsualWorkload& usu
     return base::joined(sentences, " · ");
 }
 
-// A port goes off the lines if most parts that are called have it, and no line lacks one.
+// A port goes off the lines if most parts that are called have it, and no line lacks one. Stores
+// have the ports of their products, so they do not count.
 void sayUsualPortOnce(const Survey& survey, FigureParts& figure) {
     constexpr std::ptrdiff_t leastParts = 5;
     std::map<std::size_t, std::set<std::int32_t>> portsOf;
     for (const FigureCall& call : figure.calls) {
         const FigurePart& target = figure.parts[call.to];
-        if (isWayIn(target)) continue;
+        if (isWayIn(target) || holdsData(target)) continue;
         if (call.ports.empty() && target.pods > 0) return;
         portsOf[call.to].insert(call.ports.begin(), call.ports.end());
     }

@@ -4,6 +4,8 @@
 #include "application/figure/side_file.h"
 #include "base/strings.h"
 
+#include <format>
+
 namespace maqueta::diagram {
 namespace {
 
@@ -17,6 +19,14 @@ std::string beginningOf(std::string path) {
         path.erase(group > 1 && path[group - 1] == '/' ? group - 1 : group);
     if (path.ends_with("/?")) path.erase(std::max<std::size_t>(path.size() - 2, 1));
     return path;
+}
+
+// A cloud puts an account and a region into the middle of a host's name.
+std::string shortHostOf(const std::string& host) {
+    constexpr std::size_t longest = 32;
+    const std::vector<std::string_view> labels = base::split(host, '.');
+    if (host.size() <= longest || labels.size() < 4) return host;
+    return std::format("{}…{}.{}", labels.front(), labels[labels.size() - 2], labels.back());
 }
 
 constexpr std::ptrdiff_t mostEntries = 3;
@@ -132,8 +142,8 @@ private:
                                 .node = &node,
                                 .services = plan.signs,
                                 .group = plan.group,
-                                .name = node.id.name});
-        part.isHub = plan.hubCallers > 0;
+                                .name = node.manifest ? node.id.name : shortHostOf(node.id.name)});
+        part.isHub = plan.hubCallers > 0 || application::isRegistry(node);
         describeKind(plan, part);
         if (application::isKnownStore(node))
             part.role = application::isQueue(node) ? Role::Queue : Role::Store;

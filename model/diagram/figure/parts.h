@@ -3,6 +3,7 @@
 // normally get no part.
 #pragma once
 
+#include "application/figure/tiers.h"
 #include "diagram/application/survey.h"
 
 namespace maqueta::diagram {
@@ -83,6 +84,10 @@ inline bool isWayIn(const FigurePart& part) {
 
 inline bool holdsData(const FigurePart& part) {
     return part.role == FigurePart::Role::Store || part.role == FigurePart::Role::Queue;
+}
+
+inline bool isRegistry(const FigurePart& part) {
+    return part.node && application::isRegistry(*part.node);
 }
 
 inline bool hasLine(const FigureParts& figure, std::size_t part) {

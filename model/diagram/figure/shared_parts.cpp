@@ -8,6 +8,7 @@ namespace maqueta::diagram {
 namespace {
 
 constexpr std::ptrdiff_t manyLines = 6;
+constexpr std::ptrdiff_t manyOfTools = 3; // Those of monitors and registries tell a reader little.
 
 class CallCounter {
 public:
@@ -19,8 +20,9 @@ public:
 
     FigureParts run() {
         for (std::size_t p = 0; p < parts_.size(); ++p)
-            parts_[p].isHub = parts_[p].isHub &&
-                              std::ranges::count(figure_.calls, p, &FigureCall::to) >= manyLines;
+            parts_[p].isHub =
+                parts_[p].isHub && std::ranges::count(figure_.calls, p, &FigureCall::to) >=
+                                       (isRegistry(parts_[p]) ? manyOfTools : manyLines);
         findMonitors();
         std::vector<FigureCall> drawn;
         for (const FigureCall& call : figure_.calls)
@@ -63,7 +65,7 @@ private:
         const auto crosses = [&](const FigureCall& call) {
             return monitors_[call.from] != monitors_[call.to];
         };
-        if (std::ranges::count_if(figure_.calls, crosses) < manyLines ||
+        if (std::ranges::count_if(figure_.calls, crosses) < manyOfTools ||
             2 * std::ranges::count(monitors_, true) >= std::ssize(parts_))
             monitors_.assign(parts_.size(), false);
     }

@@ -16,18 +16,6 @@
 namespace maqueta::views {
 namespace {
 
-application::Graph graphAsWritten(const application::Graph& running) {
-    std::vector<base::Json> manifests;
-    for (const application::Node& node : running.nodes)
-        if (!node.generated && node.manifest && !node.as<application::Other>())
-            manifests.push_back(*node.manifest);
-    application::Graph written = *application::graphOf(manifests);
-    written.leftOut = running.leftOut;
-    written.others = running.others;
-    written.foundCalls = running.foundCalls;
-    return written;
-}
-
 // Returns the label by which workloads are grouped, or an empty string.
 std::string figureGroupLabel(const Frame& frame, const FigureOptions& figure,
                              const application::Graph& graph) {
@@ -100,7 +88,9 @@ Frame figureFrame(const Frame& frame, const PictureOptions& options) {
         return std::make_shared<const application::Graph>(std::move(made));
     };
     if (!graph) graph = share({});
-    if (!figure.state && graph->running) graph = share(graphAsWritten(*graph));
+    if (!figure.state && graph->running)
+        graph =
+            frame.writtenApplication ? frame.writtenApplication : application::asWritten(*graph);
     Frame coloured;
     coloured.picture = frame.picture;
     coloured.cast = frame.cast ? frame.cast : castOf(*graph);

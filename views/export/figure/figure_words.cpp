@@ -306,6 +306,8 @@ QString applicationTitle(const application::Graph& graph, const QString& source)
                 products, word, [](const QString& each) { return each.toLower(); });
             known != products.end())
             word = *known;
+        else if (words.size() == 1 && word != word.toLower())
+            continue; // Its authors have chosen its capitals.
         else if (&word == &words.first() || !QStringList{"of", "on", "and", "the"}.contains(word))
             word = word.size() < 3 ? word.toUpper() : word[0].toUpper() + word.mid(1);
     return words.isEmpty() ? ExportText::tr("Application") : words.join(' ');

@@ -1,0 +1,90 @@
+#include "application/figure/source_lines.h"
+
+#include "application/finding/addresses.h"
+#include "base/strings.h"
+
+#include <algorithm>
+#include <array>
+
+namespace maqueta::application {
+
+bool isHostLetter(char c) {
+    return base::isLetter(c) || base::isDigit(c) || c == '-' || c == '.' || c == '_';
+}
+
+bool isWrittenAsAddress(std::string_view before, std::string_view after) {
+    const bool hasScheme =
+        before.ends_with("://") || (before.ends_with('@') && base::contains(before, "://"));
+    const bool hasPort =
+        after.size() > 2 && after[0] == ':' && base::isDigit(after[1]) && base::isDigit(after[2]);
+    const bool isImage =
+        before.ends_with('/') || base::contains(before, "image") || before.starts_with("from ");
+    return hasScheme ? !base::contains(after.substr(0, after.find_first_of("/ \"")), '@')
+                     : hasPort && !isImage;
+}
+
+bool isGivenAsHost(std::string_view before, std::string_view after) {
+    constexpr std::string_view quotes = "\"'`";
+    const bool isQuoted = !before.empty() && base::contains(quotes, before.back()) &&
+                          after.starts_with(before.back());
+    const std::string_view next = base::trimmed(after, "\"'`, ");
+    const std::size_t digits = std::min(next.find_first_not_of("0123456789"), next.size());
+    const bool hasPortNext = digits > 1 && (digits == next.size() || !base::isLetter(next[digits]));
+    if (isQuoted && hasPortNext) return true;
+
+    const std::string_view key = base::trimmed(before, " \t-");
+    const bool endsSetting =
+        (key.ends_with(':') || key.ends_with('=')) &&
+        (after.empty() || after.starts_with('}') || (after.starts_with(';') && after.size() > 1));
+    const auto isNear = [&](std::string_view word) { return base::contains(before, word); };
+    return (isQuoted || endsSetting) &&
+           std::ranges::any_of(base::wordsOf("addr broker client( connect dial endpoint host "
+                                             "server datasource upstream uri url"),
+                               isNear);
+}
+
+bool hasWord(std::string_view line, std::string_view word) {
+    const auto isInName = [&](std::size_t at) {
+        return at < line.size() && isHostLetter(line[at]) && line[at] != '.';
+    };
+    for (std::size_t at = line.find(word); at != line.npos; at = line.find(word, at + 1))
+        if (!isInName(at - 1) && !isInName(at + word.size())) return true;
+    return false;
+}
+
+std::int32_t portAtStartOf(std::string_view text) {
+    if (!text.starts_with(':')) return 0;
+    return finding::portNumberOf(text.substr(1, text.find_first_not_of("0123456789", 1) - 1));
+}
+
+bool isCommentLine(std::string_view line) {
+    return std::ranges::any_of(std::array{"#", "//", "* ", "/*", "<!--"},
+                               [&](const char* sign) { return line.starts_with(sign); });
+}
+
+std::string_view valueAfter(std::string_view text, std::string_view key) {
+    const std::size_t at = text.find(key);
+    if (at == std::string_view::npos) return {};
+
+    const std::string_view rest = text.substr(at + key.size());
+    return base::trimmed(rest.substr(0, rest.find_first_of(",}\n")), " \t\r\"'");
+}
+
+std::string keyOfLine(std::string_view line) {
+    constexpr std::size_t longestKey = 60;
+    const std::size_t sign = line.find_first_of("=:");
+    if (sign == std::string_view::npos || line.substr(sign).starts_with("://")) return {};
+
+    const std::string_view before = base::trimmed(line.substr(0, sign), " \t\"'");
+    const auto first = std::find_if_not(before.rbegin(), before.rend(), isHostLetter).base();
+    std::string key(first, before.end());
+    return key.size() <= longestKey ? key : std::string();
+}
+
+bool isPlaceholderHost(std::string_view host) {
+    return !base::contains(host, '.') || base::contains(host, ".svc") || host.starts_with("your") ||
+           host.starts_with("localhost") || host.ends_with(".local") ||
+           host.ends_with("docker.internal");
+}
+
+} // namespace maqueta::application

@@ -1,0 +1,29 @@
+// Reads single lines of sources and settings, in whatever language they are written.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace maqueta::application {
+
+bool isHostLetter(char c);
+bool isCommentLine(std::string_view line);
+// DB_URL is no word of ORDERS_DB_URL.
+bool hasWord(std::string_view line, std::string_view word);
+
+// `before` and `after` are the texts around a name, in lower case.
+bool isWrittenAsAddress(std::string_view before, std::string_view after);
+// It is a whole value, and no name in the code.
+bool isGivenAsHost(std::string_view before, std::string_view after);
+// Samples have such names, and the others mean the computer of a developer.
+bool isPlaceholderHost(std::string_view host);
+
+// Returns 80 of ":80/api", or 0.
+std::int32_t portAtStartOf(std::string_view text);
+// Returns the word behind the first such key of a YAML text.
+std::string_view valueAfter(std::string_view text, std::string_view key);
+// Returns "DB_URL" of `export DB_URL=…`, `"DB_URL": …` and `- DB_URL=…`, or an empty text.
+std::string keyOfLine(std::string_view line);
+
+} // namespace maqueta::application
