@@ -217,6 +217,10 @@ std::optional<Figure> exportLostWorker(Lab& lab) {
     return exportOf(seededApplication(12), {"--lose", "worker"}, lab, "application.gif");
 }
 
+std::optional<Figure> exportLong(Lab& lab) {
+    return exportOf(seededApplication(12), {"--at", "4h"}, lab);
+}
+
 std::optional<Figure> exportSaved(Lab& lab) {
     return exportOfSaved(flatApplication(400, 1, 0), "run.svg", lab);
 }

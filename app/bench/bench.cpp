@@ -97,6 +97,7 @@ These use a window of 1920x1080 pixels with software rendering:
                                       NodePorts: on A4 or as a slide, whichever is slower
   export_100, export_1000             the same on A4, for so many workloads with one call each
   export_lost_worker                  CPU time for the GIF in which 12 workloads lose a worker
+  export_long                         CPU time for their picture after four simulated hours
   export_saved, export_manifests      CPU time for a picture of a saved run of 400 workloads, and
                                       for its manifests
   start_command                       CPU time of `maqueta --version`, which every command pays

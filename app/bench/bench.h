@@ -96,6 +96,7 @@ std::optional<Figure> exportApplication(Lab& lab);
 std::optional<Figure> export100(Lab& lab);
 std::optional<Figure> export1000(Lab& lab);
 std::optional<Figure> exportLostWorker(Lab& lab);
+std::optional<Figure> exportLong(Lab& lab);
 std::optional<Figure> exportSaved(Lab& lab);
 std::optional<Figure> exportManifests(Lab& lab);
 std::optional<Figure> startCommand(Lab& lab);

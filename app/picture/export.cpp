@@ -13,7 +13,6 @@
 #include "app/platform/process.h"
 #include "app/playback/open_player.h"
 #include "app/storage/spanish.h"
-#include "application/graph_maker.h"
 #include "diagram/application/board_cache.h"
 #include "document/manifests.h"
 #include "document/own_text.h"
@@ -316,7 +315,7 @@ int draw(const HeadlessPlan& plan, ExportRun& run, ExportWish& wish) {
         source.frame.picture =
             std::make_shared<const cluster::Picture>(cluster::pictureOf(history.world()));
         putApplication(source, history);
-        source.frame.cast = views::castOf(*application::graphOf(plan.objects));
+        source.frame.cast = views::castOf(*source.frame.wholeApplication);
         return writeExport(source, wish, nullptr);
     }
 

@@ -1,6 +1,7 @@
 // Exports a stretch of playback as an animation. It starts at the document's cursor, or a calm
 // moment before an action that lies there. It is paced and captioned by the general rules at 1x,
-// never by a lesson's script. The same bytes under every load: no clock takes part.
+// never by a lesson's script. The whole story of an application is told more briefly. The same
+// bytes under every load: no clock takes part.
 #pragma once
 
 #include "document/document.h"

@@ -338,6 +338,7 @@ constexpr auto benches = std::to_array<Bench>({
     {"export_100", export100},
     {"export_1000", export1000},
     {"export_lost_worker", exportLostWorker},
+    {"export_long", exportLong},
     {"export_saved", exportSaved},
     {"export_manifests", exportManifests},
     {"start_command", startCommand},

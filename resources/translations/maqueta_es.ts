@@ -1517,6 +1517,22 @@
         <source>hosts in {domain}</source>
         <translation>hosts de {domain}</translation>
     </message>
+    <message>
+        <source>All pods are up.</source>
+        <translation>Todos los pods están en pie.</translation>
+    </message>
+    <message>
+        <source>Short of pods: {lacking}.</source>
+        <translation>Con pods de menos: {lacking}.</translation>
+    </message>
+    <message>
+        <source>Down: {down}.</source>
+        <translation>Sin servicio: {down}.</translation>
+    </message>
+    <message>
+        <source>Down: {down}. Short of pods: {lacking}.</source>
+        <translation>Sin servicio: {down}. Con pods de menos: {lacking}.</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>

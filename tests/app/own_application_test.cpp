@@ -194,6 +194,33 @@ private Q_SLOTS:
                  "bell-ringer>chute?@bell_ringer_system/requirements.txt:1 miller>sacks?");
     }
 
+    void aDatabaseClientWithoutAnyStoreCallsOneOutside() {
+        writeIn("dock/all.yaml", workload("crane") + workload("ferry") + workload("pilot"));
+        writeIn("dock/crane/package.json", "{\n\"pg\": \"8\"\n}\n");
+        writeIn("dock/ferry/package.json", "{\n\"pg\": \"8\",\n\"sqlite3\": \"5\"\n}\n");
+        writeIn("dock/pilot/nginx.conf", "set $a http://crane.${NAMESPACE}.svc.cluster.local;\n");
+
+        draw("--apply dock --no-state --to dock.json");
+        QCOMPARE(callsIn("dock.json"),
+                 "crane>postgres?@crane/package.json:2 pilot>crane?@pilot/nginx.conf:1");
+    }
+
+    void onlyTheFilesThatAPodMountsCount() {
+        const QByteArray volumes = "volumes: [{name: a, configMap: {name: used}}, "
+                                   "{name: b, configMap: {name: idle}}],";
+        writeIn("yard/all.yaml",
+                workload("gate", {}, "volumeMounts: [{name: a, mountPath: /a}],", volumes) +
+                    workload("ant") + workload("bee") + workload("cow") + R"(---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: used}, data: {gate.conf: 'to http://ant:80'}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: idle}, data: {old.conf: 'to http://bee:80'}}
+)");
+        writeIn("yard/gate/gate.conf", "to http://cow:80\n");
+
+        draw("--apply yard --no-state --to yard.json");
+        QCOMPARE(callsIn("yard.json"), "gate>ant");
+    }
+
     void aComposeFileNamesStoresButTheManifestsHaveTheLastWord() {
         writeIn("post/all.yaml", workload("clerk", {}, variable("MAIL_HOST", "smtp.example.com")) +
                                      workload("trap") + workload("bags", "mysql:9") +

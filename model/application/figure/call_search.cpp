@@ -3,6 +3,7 @@
 #include "api/view/manifests.h"
 #include "api/view/references.h"
 #include "application/figure/other_kinds.h"
+#include "application/figure/side_file.h"
 #include "application/figure/source_lines.h"
 #include "application/figure/tiers.h"
 #include "application/finding/addresses.h"
@@ -94,12 +95,16 @@ void CallSearch::noteGivenKeys(const Node& workload) {
         if (reference.target.kind != "ConfigMap" || !map || !map->manifest) continue;
 
         for (const auto& [key, value] : labelsAt(api::Located{*map->manifest}.at("data")))
-            if (reference.keys.empty()) note(key, value);
+            if (reference.use == api::Reference::Use::Files)
+                givenFiles_.emplace(workload.id, key);
+            else if (reference.keys.empty())
+                note(key, value);
     }
 }
 
 ObjectId CallSearch::serviceAt(std::string_view host, const ObjectId& caller) const {
-    const auto [name, domain] = base::cut(host, '.');
+    const auto [written, domain] = base::cut(host, '.');
+    const std::string name = base::replaced(std::string(written), "_", "-"); // As Compose has it.
     ObjectId found;
     for (auto [at, end] = services_.equal_range(name); at != end; ++at) {
         const ObjectId& service = at->second;
@@ -120,6 +125,8 @@ void CallSearch::read(const std::string& path, std::string_view text) {
     const bool isCompose =
         isOfSeveral && (base::contains(text, " image:") || base::contains(text, " build:"));
     const FoundCall find{isCompose ? ObjectId() : names_.ownerOf(path), {}, path};
+    if (givenFiles_.contains({find.from, path.substr(path.rfind('/') + 1)})) return;
+
     if (!find.from.empty() && listsLibraries(path)) readLibraries(text, find);
     isManifest ? readCustomObjects(text, find) : readText(text, find);
     if (isManifest && !missingKeys_.empty()) readMissingKeys(text, find);
@@ -128,6 +135,10 @@ void CallSearch::read(const std::string& path, std::string_view text) {
 // The client of a product calls the one such store that the application has for it. Lists of
 // libraries are often copied, so they do not count where manifests give others the store's address.
 void CallSearch::readLibraries(std::string_view text, FoundCall find) {
+    const bool hasOwnDatabase =
+        std::ranges::any_of(base::wordsOf("h2database hsqldb sqlite Sqlite InMemory"),
+                            [&](std::string_view library) { return text.contains(library); });
+
     for (const std::string_view whole : base::split(text, '\n')) {
         const std::string_view line = base::trimmed(whole);
         ++find.line;
@@ -139,8 +150,18 @@ void CallSearch::readLibraries(std::string_view text, FoundCall find) {
             return call.second == meant.front()->id && !call.first.kind.ends_with("Job") &&
                    productIn(call.first.name) != product;
         };
-        if (meant.size() == 1 && std::ranges::none_of(certainCalls_, isGivenIt))
+        if (meant.size() == 1 && (!sharedKeyOf(find.from, meant.front()->id).empty() ||
+                                  std::ranges::none_of(certainCalls_, isGivenIt)))
             addCallOfStore(find, *meant.front());
+
+        const bool isLone = meant.empty() && isDatabase(product) && !hasOwnDatabase &&
+                            !stores_.callsSuch(find.from, {});
+        if (isLone)
+            loneClients_.try_emplace(find.from, FoundCall{.from = find.from,
+                                                          .to = externalId(std::string(product)),
+                                                          .file = find.file,
+                                                          .line = find.line,
+                                                          .outside = Outside::Store});
     }
 }
 
@@ -151,11 +172,16 @@ void CallSearch::readDependency(std::string_view line, const FoundCall& find) {
         addCallOfStore(find, *graph_.find(*behind.begin()));
 }
 
+std::string CallSearch::sharedKeyOf(const ObjectId& caller, const ObjectId& store) {
+    for (const auto& [key, service] : sharedKeys_[caller])
+        if (service == store || behind_[service].contains(store)) return key;
+    return {};
+}
+
 // The caller then reads the key of shared settings that has this store, even if no source names it.
 void CallSearch::addCallOfStore(FoundCall find, const Node& store) {
     find.to = store.id;
-    for (const auto& [key, service] : sharedKeys_[find.from])
-        if (service == find.to || behind_[service].contains(find.to)) find.key = key;
+    find.key = sharedKeyOf(find.from, store.id);
     if (!find.key.empty() || !stores_.callsSuch(find.from, productOf(store))) add(std::move(find));
 }
 
@@ -248,6 +274,7 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
 ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port,
                                 const ObjectId& caller) const {
     const bool isLocal = host == "localhost" || host == "127.0.0.1";
+    if (host.ends_with('.') || host.contains(".svc")) host = base::cut(host, '.').first;
     if (!isLocal && host.contains('.')) return {};
     ObjectId server = isLocal ? ObjectId() : names_.named(host);
     if (!server.empty()) return certainCalls_.contains({server, caller}) ? ObjectId() : server;
@@ -362,6 +389,18 @@ void CallSearch::add(FoundCall find) {
 std::vector<FoundCall> CallSearch::finds() const {
     std::vector<FoundCall> all;
     for (const auto& [key, find] : finds_) all.push_back(find);
+    if (loneClients_.empty()) return all;
+
+    std::vector<FoundCall> known = callsOfStoreVariables(graph_);
+    known.insert(known.end(), all.begin(), all.end());
+    known.insert(known.end(), graph_.foundCalls.begin(), graph_.foundCalls.end());
+
+    std::map<ObjectId, FoundCall> clients = loneClients_;
+    for (const FoundCall& call : known)
+        if (const Node* target = graph_.find(call.to);
+            call.outside == Outside::Store || (target && isDatabase(productOf(*target))))
+            clients.erase(call.from);
+    for (const auto& [workload, find] : clients) all.push_back(find);
     return all;
 }
 

@@ -44,6 +44,7 @@ private:
     void readOutside(std::string_view line, FoundCall find);
     bool hasServer(const ObjectId& caller, Outside what) const;
     bool isOverridden(const FoundCall& find, std::string_view host) const;
+    std::string sharedKeyOf(const ObjectId& caller, const ObjectId& store);
     void addCallOfStore(FoundCall find, const Node& store);
     void add(FoundCall find);
 
@@ -56,6 +57,9 @@ private:
     // For each workload, the keys of shared settings that it may read, with the Services in them.
     std::map<ObjectId, std::set<std::pair<std::string, ObjectId>>> sharedKeys_;
     std::map<std::pair<ObjectId, std::string>, std::string> givenValues_; // By the manifests.
+    std::set<std::pair<ObjectId, std::string>> givenFiles_;
+    // The clients of databases that the cluster lacks. They count if nothing tells more.
+    std::map<ObjectId, FoundCall> loneClients_;
     OutsideNames outside_;
     WorkloadNames names_;
     StoreGuesser stores_;

@@ -17,7 +17,7 @@ bool mayBeSame(std::string_view product, std::string_view other) {
     if (!product.empty() && !other.empty()) return product == other;
 
     const std::string_view known = product.empty() ? other : product;
-    return known.empty() || base::isListed(known, "mongodb mysql postgres sqlserver");
+    return known.empty() || isDatabase(known);
 }
 
 bool mayBeMeantBy(std::string_view product, const Node& store) {
@@ -37,6 +37,14 @@ struct StoreVariable {
     std::string secret; // Its name, if the value comes from one.
 };
 
+// Programs may have different names for one key of a Secret, which then names their store.
+std::string keyOf(const api::Located& variable) {
+    const std::string name = variable.text("name"),
+                      key = variable.text("valueFrom.secretKeyRef.key");
+    const bool isVariableToo = std::ranges::none_of(key, base::isLower);
+    return isVariableToo && namesStore(name) && namesStore(key) ? key : name;
+}
+
 // A Secret that others take whole too may be meant for them. Keys with a product come first.
 std::vector<StoreVariable> storeVariablesOf(const Node& workload, const Graph& graph,
                                             const std::map<ObjectId, int>& users) {
@@ -54,8 +62,7 @@ std::vector<StoreVariable> storeVariablesOf(const Node& workload, const Graph& g
     std::vector<StoreVariable> all;
     for (const api::Located& container : api::containersOf(*workload.manifest))
         for (const api::Located& variable : container.all("env"))
-            if (!namesNoServer(variable))
-                all.push_back({variable.text("name"), secretOf(variable)});
+            if (!namesNoServer(variable)) all.push_back({keyOf(variable), secretOf(variable)});
 
     for (const api::Reference& reference : secrets) {
         const Node* secret = graph.find({"Secret", workload.id.ns, reference.target.name});
@@ -102,7 +109,8 @@ StoreGuesser::StoreGuesser(const Graph& graph) : graph_(graph) {
     }
 
     for (const Problem& problem : graph.problems)
-        if (problem.target.kind == "Service")
+        if (problem.target.kind == "Service" &&
+            outsideServerAt({}, problem.port, problem.target.name) != Outside::No)
             others_[problem.object].insert(productIn(problem.target.name));
 }
 

@@ -125,6 +125,10 @@ std::string_view productOfLibrary(std::string_view line) {
     return {};
 }
 
+bool isDatabase(std::string_view product) {
+    return base::isListed(product, "mongodb mysql postgres sqlserver");
+}
+
 std::string_view productOf(const Node& store) {
     const auto* workload = store.as<Workload>();
     const std::string_view product = productIn(workload ? workload->mainImage : store.id.kind);

@@ -27,6 +27,7 @@ Outside outsideServerAt(std::string_view scheme, std::int32_t port, std::string_
 std::string_view productIn(std::string_view name);
 // Returns "mongodb" for a line that names mongoose, or another client of it.
 std::string_view productOfLibrary(std::string_view line);
+bool isDatabase(std::string_view product); // A cache or a queue is none.
 std::string_view productOf(const Node& store);
 
 // Returns the image without registry, tag and digest.

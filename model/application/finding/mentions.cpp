@@ -133,7 +133,7 @@ public:
                 readCommand(container, {std::string(handler) + ".exec.command"}, variables);
         }
         for (const api::Reference& reference : workload_.references)
-            if (reference.use == api::Reference::Use::Files)
+            if (reference.use == api::Reference::Use::Files && isMounted(reference))
                 readFiles(reference.target, reference.keys);
         for (const ObjectId& map : throughApi) readFiles(map, {});
 
@@ -276,6 +276,22 @@ private:
             }
         for (const Address& address : addressesIn(line.value.text(), {}, TextSort::Command))
             add(line, address);
+    }
+
+    // A chart may give all its pods the same volumes, and mount in each what that needs.
+    bool isMounted(const api::Reference& reference) const {
+        std::set<std::string> mounts;
+        for (const Located& container : api::containersOf(workload_.manifest()))
+            for (const Located& name : container.all("volumeMounts.name"))
+                mounts.insert(name.text());
+
+        const auto isIdle = [&](const Located& volume) {
+            return reference.source.pointer.starts_with(volume.pointer + '/') &&
+                   !mounts.contains(volume.text("name"));
+        };
+        return mounts.empty() ||
+               std::ranges::none_of(api::templateOf(workload_.manifest()).all("spec.volumes"),
+                                    isIdle);
     }
 
     // A configuration server hands out files such as "billing.yml", and calls nothing in them.
