@@ -21,8 +21,9 @@ bool isPassedOver(const fs::path& path, bool isFolder) {
                    name, "__tests__ dist doc docs node_modules obj target test tests vendor venv");
     return base::isListed(base::lowerCase(path.extension().string()),
                           ".adoc .css .lock .log .map .md .rst .sum .svg") ||
-           std::ranges::any_of(base::wordsOf("_test. .test. .spec. launchsettings. postman"),
-                               [&](std::string_view part) { return name.contains(part); });
+           std::ranges::any_of(
+               base::wordsOf("_test. .test. .spec. launchsettings. postman proxy.conf.js"),
+               [&](std::string_view part) { return name.contains(part); });
 }
 
 std::vector<fs::path> filesToSearch(const fs::path& folder, const std::stop_token& stop,

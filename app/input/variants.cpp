@@ -289,7 +289,7 @@ Folder examplesFolderOf(const Folder& root, const ManifestSource& source) {
     return {};
 }
 
-// They count as other applications, unless they have most of the workloads, or one is wanted.
+// They count as other applications, unless they have most of the workloads.
 Variants leaveOutExamples(const Folder& root, const std::string& wanted,
                           std::vector<const ManifestSource*>& sources) {
     Candidate own{root}, examples{root};
@@ -303,9 +303,16 @@ Variants leaveOutExamples(const Folder& root, const std::string& wanted,
     const auto isWanted = [&](const ManifestSource* source) {
         return std::ranges::contains(source->path.lexically_relative(root), Folder(wanted));
     };
-    if (own.workloads.size() <= examples.workloads.size() ||
-        std::ranges::any_of(examples.sources, isWanted))
-        return {};
+    if (own.workloads.size() <= examples.workloads.size()) return {};
+
+    if (const auto chosen = std::ranges::find_if(examples.sources, isWanted);
+        chosen != examples.sources.end() && std::ranges::none_of(own.sources, isWanted)) {
+        const Folder folder = examplesFolderOf(root, **chosen);
+        std::erase_if(sources, [&](const ManifestSource* source) {
+            return examplesFolderOf(root, *source) != folder;
+        });
+        return {.chosen = folder, .others = {root}, .areApplications = true};
+    }
 
     sources = own.sources;
     return {.chosen = root, .others = {folders.begin(), folders.end()}, .areApplications = true};

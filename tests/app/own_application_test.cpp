@@ -221,6 +221,28 @@ private Q_SLOTS:
         QCOMPARE(callsIn("yard.json"), "gate>ant");
     }
 
+    void theKubeletsVariablesNameServicesAndProbesDoNot() {
+        writeIn("quay/all.yaml", workload("gate") + workload("fish-market") + workload("keys"));
+        writeIn("quay/gate/main.py", "host = os.environ['FISH_MARKET_SERVICE_HOST']\n");
+        writeIn("quay/gate/Dockerfile", "HEALTHCHECK CMD curl http://keys:80\n");
+        writeIn("quay/gate/proxy.conf.json", "{\"target\": \"http://keys:80\"}");
+
+        draw("--apply quay --no-state --to quay.json");
+        QCOMPARE(callsIn("quay.json"), "gate>fish-market?@gate/main.py:1");
+    }
+
+    void aHeadlessServiceOfPeersGetsNoBox() {
+        const QByteArray asks = variable("MASTER_HOST", "db-master-0.peers");
+        write("peers.yaml",
+              QByteArray(workload("db-master", "redis:7") + workload("db-replica", "redis:7", asks))
+                      .replace("labels: {app", "labels: {of: db, app") +
+                  "---\n{apiVersion: v1, kind: Service, metadata: {name: peers}, "
+                  "spec: {clusterIP: None, selector: {of: db}, ports: [{port: 80}]}}\n");
+
+        draw("--apply peers.yaml --no-state --to peers.json");
+        QCOMPARE(callsIn("peers.json"), "db-replica>db-master?");
+    }
+
     void aComposeFileNamesStoresButTheManifestsHaveTheLastWord() {
         writeIn("post/all.yaml", workload("clerk", {}, variable("MAIL_HOST", "smtp.example.com")) +
                                      workload("trap") + workload("bags", "mysql:9") +
@@ -386,11 +408,18 @@ private Q_SLOTS:
 
         QCOMPARE(draw("--apply kept.yaml --lose worker --to k.html").status, 0);
         QVERIFY(read("k.html").contains("its disk is still attached to another node"));
-        QVERIFY(read("k.html").contains(" is back, with 1 pod."));
+        QVERIFY(read("k.html").contains(" is back"));
 
-        write("free.yaml", workload("web"));
+        QVERIFY(!read("k.html").contains("not enough"));
+
+        write("free.yaml", workload("web") + R"(---
+{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: logs}, spec: {
+ selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}},
+ spec: {tolerations: [{operator: Exists}], containers: [{name: c, image: example/logs:1}]}}}}
+)");
         draw("--apply free.yaml --lose worker --to f.html");
-        QVERIFY(read("f.html").contains("replaced") && !read("f.html").contains(" is back"));
+        QVERIFY(read("f.html").contains("was replaced after") &&
+                !read("f.html").contains(" is back"));
     }
 
     void chartsThatAreNamedByTheirReleaseKeepApart() {
@@ -464,9 +493,8 @@ private Q_SLOTS:
     }
 
     void thePictureOfALongRunIsThatOfItsSavedFile() {
-        write("long.yaml", workload("web") + workload("api"));
         write("cut.jsonl", R"({"at": "30s", "act": "power-off", "machine": "worker-1"})");
-        const QString how = "--apply long.yaml --script cut.jsonl --subject workloads ";
+        const QString how = "--apply example:shop --script cut.jsonl --subject workloads ";
 
         QCOMPARE(run(how + "--at 8m --with-secrets --to long.svg").status, 0);
         QVERIFY(read("long.svg").contains("replaced"));

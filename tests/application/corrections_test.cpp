@@ -127,8 +127,11 @@ private Q_SLOTS:
             const SideFile side =
                 document::readSideFile(base::replaced(text, "X", name), "").value();
             std::string boxes;
-            for (const diagram::Element& element : drawn(yaml, side).elements)
+            const diagram::Board board = drawn(yaml, side);
+            for (const diagram::Element& element : board.elements)
                 boxes += element.name + element.detail + std::to_string(int(element.form)) + ' ';
+            for (const diagram::Connector& line : board.connectors)
+                boxes += line.dashed ? '?' : '>';
             return boxes;
         };
 

@@ -43,6 +43,7 @@ cluster::Subject subjectThatDraws(const Frame& frame, const PictureOptions& opti
 
 // A figure has shorter names for its workloads, or those that a person has given them.
 Caption withNamesOf(const diagram::Board& figure, Caption caption) {
+    const QString actor = caption.bold.mid(caption.actorAt, caption.actorLength);
     for (const diagram::Element& box : figure.elements) {
         const bool isRenamed = !box.pods.empty() && !box.folded && box.name != box.id.name;
         if (!isRenamed) continue;
@@ -50,11 +51,13 @@ Caption withNamesOf(const diagram::Board& figure, Caption caption) {
         const QRegularExpression name(
             "(?<![\\w-])" + QRegularExpression::escape(toQString(box.id.name)) + "(?![\\w-])");
         const QString shown = toQString(box.name).replace('\\', '/');
-        const QString actor = caption.bold.mid(caption.actorAt, caption.actorLength);
         caption.bold.replace(name, shown);
         caption.rest.replace(name, shown);
-        caption.actorAt = std::max<qsizetype>(0, caption.bold.indexOf(actor));
     }
+
+    // It is also in the names of pods and claims.
+    for (QString* text : {&caption.bold, &caption.rest}) text->remove("release-name-");
+    caption.actorAt = std::max<qsizetype>(0, caption.bold.indexOf(actor));
     return caption;
 }
 

@@ -27,6 +27,12 @@ bool listsLibraries(std::string_view path) {
                           "package.json Pipfile pom.xml pyproject.toml requirements.txt");
 }
 
+// A program probes itself, and lists the pages that may call it.
+bool isOfProbeOrCors(std::string_view line) {
+    return line.starts_with("test:") || line.starts_with("HEALTHCHECK") ||
+           line.contains("Origins(") || line.contains("CrossOrigin");
+}
+
 bool isServedToBrowsers(std::string_view path) {
     return path.contains("/public/") || path.contains("/static/") || path.contains("/wwwroot/");
 }
@@ -45,6 +51,11 @@ CallSearch::CallSearch(const Graph& graph) : graph_(graph), names_(graph), store
 
         for (const std::int32_t port : node.as<Workload>()->ports) listeners_[port].insert(node.id);
         if (!node.manifest || isKnownStore(node)) continue;
+
+        // Dapr's clients call a workload by this name, which needs no Service.
+        const Labels notes = labelsAt(api::templateOf(*node.manifest).at("metadata.annotations"));
+        if (notes.contains("dapr.io/app-id"))
+            services_.emplace(notes.at("dapr.io/app-id"), node.id);
 
         noteMissingKeys(node);
         noteGivenKeys(node);
@@ -212,6 +223,17 @@ void CallSearch::readSharedKeys(std::string_view line, FoundCall find) {
         }
 }
 
+// The kubelet gives each pod a variable such as LINK_MANAGER_SERVICE_HOST for each Service.
+void CallSearch::readServiceVariable(std::string_view line, FoundCall find) {
+    const std::size_t end = line.find("_SERVICE_HOST");
+    if (end == line.npos) return;
+
+    const std::string_view before = line.substr(0, end);
+    const std::size_t begin = before.find_last_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789") + 1;
+    find.to = serviceAt(base::lowerCase(before.substr(begin)), find.from);
+    if (!find.to.empty()) add(std::move(find));
+}
+
 void CallSearch::readStoreVariables(std::string_view line, const FoundCall& find) {
     constexpr std::string_view letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_";
     for (std::size_t at = line.find_first_of(letters); at != line.npos;) {
@@ -265,6 +287,7 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
         if (line == "depends_on:") dependsOnIndent = indent;
 
         if (hasOwner) readSharedKeys(line, find);
+        if (hasOwner) readServiceVariable(line, find);
         if (hasOwner && takeWholeSecrets_.contains(find.from)) readStoreVariables(line, find);
         readLine(line, find);
     }
@@ -293,12 +316,13 @@ ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port,
         return call == std::pair(server, caller) ||
                (call.second == server && !isMonitor(*graph_.find(call.first)));
     });
-    return isLocal && !isConnected && !mayHavePages(server) ? server : ObjectId();
+    const bool hasPages = mayHavePages(server) || isMonitor(*graph_.find(server));
+    return isLocal && !isConnected && !hasPages ? server : ObjectId();
 }
 
 void CallSearch::readLine(std::string_view line, FoundCall find) {
     constexpr std::size_t longestLine = 2000, reach = 60;
-    if (line.size() > longestLine) return;
+    if (line.size() > longestLine || isOfProbeOrCors(line)) return;
     if (!find.from.empty() && line.contains("://")) readOutside(line, find);
 
     const std::string lower = base::lowerCase(line);

@@ -34,6 +34,7 @@ private:
     void readCustomObjects(std::string_view text, FoundCall find);
     void readMissingKeys(std::string_view text, FoundCall find);
     void readSharedKeys(std::string_view line, FoundCall find);
+    void readServiceVariable(std::string_view line, FoundCall find);
     void readStoreVariables(std::string_view line, const FoundCall& find);
 
     ObjectId serviceAt(std::string_view host, const ObjectId& caller) const;

@@ -98,6 +98,21 @@ void followAddressesToNamesakes(Graph& graph) {
     });
 }
 
+// The members of a store find one another through a headless Service of them all, which is no part.
+void dropCallsAmongPeers(Graph& graph) {
+    std::map<ObjectId, std::set<ObjectId>> behind;
+    for (const Edge& edge : graph.edges)
+        if (const auto* service = graph.find(edge.from)->as<Service>();
+            service && service->headless && edge.type == EdgeType::Selects)
+            behind[edge.from].insert(edge.to);
+
+    std::map<ObjectId, bool> isOfPeers;
+    for (const auto& [service, workloads] : behind) isOfPeers[service] = workloads.size() > 1;
+    for (const Edge& edge : graph.edges)
+        if (isOfPeers[edge.to] && !behind[edge.to].contains(edge.from)) isOfPeers[edge.to] = false;
+    graph.remove([&](const Node& node) { return isOfPeers[node.id]; });
+}
+
 // Programs have the address of a tracer, whether or not the cluster has one.
 void dropMissingMonitors(Graph& graph) {
     std::erase_if(graph.problems, [](const Problem& problem) {
@@ -164,8 +179,11 @@ Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& sid
     resolveByOperators(graph);
     findMisspeltAccounts(graph);
     followAddressesToNamesakes(graph);
-    if (detail != Detail::Full) dropMissingMonitors(graph);
     noteMainPorts(graph);
+    if (detail != Detail::Full) {
+        dropMissingMonitors(graph);
+        dropCallsAmongPeers(graph);
+    }
     addGuessedCalls(graph);
     applySideFile(side, graph);
     if (detail != Detail::Full) dropLoneCustomObjects(graph, side);

@@ -124,7 +124,8 @@ public:
             if (tierOf(*user) == Tier::Storage || user->id.kind.ends_with("Job")) continue;
 
             if (base::isAmong(stemOfName(user->id.name), stems)) namesakes.push_back(user);
-            if (stemOfName(base::cut(user->id.name, '-').first) == stems[1]) longer.push_back(user);
+            if (stemOfName(user->id.name.substr(0, user->id.name.rfind('-'))) == stems[1])
+                longer.push_back(user);
         }
 
         // "user-db" belongs to "user-manager", if no other name begins so.
@@ -248,8 +249,8 @@ private:
 };
 
 // Several workloads take a whole ConfigMap of addresses. One of them that has its own address in it
-// is a server, and mostly takes it for other keys. So the guesses are left to its clients.
-void dropGuessesOfServers(Graph& graph) {
+// is a server, and mostly takes it for the stores. So the other guesses are left to its clients.
+void dropGuessesOfServers(Graph& graph, const std::set<ObjectId>& stores) {
     std::map<ObjectId, std::set<ObjectId>> readers, named;
     for (const Edge& call : graph.edges) {
         if (call.sharedSource.kind != "ConfigMap") continue;
@@ -261,7 +262,8 @@ void dropGuessesOfServers(Graph& graph) {
     }
     std::erase_if(graph.edges, [&](const Edge& call) {
         const ObjectId& map = call.sharedSource;
-        return named[map].contains(call.from) && !std::ranges::includes(named[map], readers[map]);
+        return named[map].contains(call.from) && !stores.contains(call.to) &&
+               !std::ranges::includes(named[map], readers[map]);
     });
 }
 
@@ -296,11 +298,13 @@ void dropGuessesOfJobs(Graph& graph, const std::set<ObjectId>& stores) {
     });
 }
 
-// A front end calls no store. A program with a known caller hardly has all that share its address.
+// A front end calls no store. A program with a known caller hardly has all that share its address,
+// unless it is a registry.
 void dropUnlikelyGuesses(Graph& graph, const std::set<ObjectId>& stores) {
     std::set<ObjectId> called;
     for (const Edge& edge : graph.edges)
-        if (edge.type == EdgeType::Calls && !edge.guessed) called.insert(edge.to);
+        if (edge.type == EdgeType::Calls && !edge.guessed && !isRegistry(*graph.find(edge.to)))
+            called.insert(edge.to);
 
     std::erase_if(graph.edges, [&](const Edge& call) {
         if (call.sharedKey.empty()) return false;
@@ -314,7 +318,7 @@ void dropUnlikelyGuesses(Graph& graph, const std::set<ObjectId>& stores) {
 void addGuessedCalls(Graph& graph) {
     const std::set<ObjectId> stores = servicesOfStores(graph);
     dropGuessesOfJobs(graph, stores);
-    dropGuessesOfServers(graph);
+    dropGuessesOfServers(graph, stores);
     dropUnlikelyGuesses(graph, stores);
     addFoundCalls(graph);
 

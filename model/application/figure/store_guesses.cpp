@@ -38,11 +38,17 @@ struct StoreVariable {
 };
 
 // Programs may have different names for one key of a Secret, which then names their store.
-std::string keyOf(const api::Located& variable) {
-    const std::string name = variable.text("name"),
-                      key = variable.text("valueFrom.secretKeyRef.key");
-    const bool isVariableToo = std::ranges::none_of(key, base::isLower);
-    return isVariableToo && namesStore(name) && namesStore(key) ? key : name;
+StoreVariable storeVariableOf(const api::Located& variable,
+                              const std::vector<api::Reference>& secrets) {
+    const std::string name = variable.text("name");
+    const auto secret = std::ranges::find_if(secrets, [&](const api::Reference& each) {
+        return each.source.pointer.starts_with(variable.pointer + '/');
+    });
+    if (secret == secrets.end()) return {name, {}};
+
+    const std::string key = secret->source.text("key");
+    const bool namesItToo = std::ranges::none_of(key, base::isLower) && namesStore(key);
+    return {namesItToo && namesStore(name) ? key : name, secret->target.name};
 }
 
 // A Secret that others take whole too may be meant for them. Keys with a product come first.
@@ -52,17 +58,10 @@ std::vector<StoreVariable> storeVariablesOf(const Node& workload, const Graph& g
     for (api::Reference& reference : api::referencesOf(*workload.manifest))
         if (reference.isSecretInEnvironment()) secrets.push_back(std::move(reference));
 
-    const auto secretOf = [&](const api::Located& variable) {
-        const auto found = std::ranges::find_if(secrets, [&](const api::Reference& each) {
-            return each.source.pointer.starts_with(variable.pointer + '/');
-        });
-        return found == secrets.end() ? std::string() : found->target.name;
-    };
-
     std::vector<StoreVariable> all;
     for (const api::Located& container : api::containersOf(*workload.manifest))
         for (const api::Located& variable : container.all("env"))
-            if (!namesNoServer(variable)) all.push_back({keyOf(variable), secretOf(variable)});
+            if (!namesNoServer(variable)) all.push_back(storeVariableOf(variable, secrets));
 
     for (const api::Reference& reference : secrets) {
         const Node* secret = graph.find({"Secret", workload.id.ns, reference.target.name});

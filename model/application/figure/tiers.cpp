@@ -31,7 +31,8 @@ constexpr RoleRow roleTable[] = {
     {Role::Monitor,
      "alertmanager alloy filebeat fluent-bit fluentd grafana jaeger jaegertracing/all-in-one "
      "kibana "
-     "logstash loki node-exporter opentelemetry-collector opentelemetry-collector-contrib "
+     "kube-state-metrics logstash loki node-exporter opentelemetry-collector "
+     "opentelemetry-collector-contrib "
      "opentelemetry-collector-k8s otel prometheus promtail seq tempo zipkin zipkin-slim",
      "", "4317 9411 16686"},
     {Role::FrontEnd,
@@ -160,7 +161,9 @@ bool isRegistry(const Node& node) {
 }
 
 bool namesMonitor(std::string_view name) {
-    return roleBy(&RoleRow::images, base::wordsOf(name, "-")) == Role::Monitor;
+    std::vector<std::string_view> words = base::wordsOf(name, "-");
+    words.push_back(name);
+    return roleBy(&RoleRow::images, words) == Role::Monitor;
 }
 
 Tier tierOf(const Node& node) {

@@ -54,8 +54,13 @@ WorkerLine workerLineOf(const cluster::Picture& picture, const LayoutOptions& op
     constexpr double forCount = 56, aroundName = 28;
     const auto table = cluster::podTableOf(picture);
     std::vector<std::uint32_t> machines;
-    for (std::uint32_t i = 0; i < picture.machines.size(); ++i)
-        if (takesWorkloads(picture, i)) machines.push_back(i);
+    for (std::uint32_t i = 0; i < picture.machines.size(); ++i) {
+        // A film cannot scroll, so its workers need the room for their pods.
+        const cluster::MachinePicture& machine = picture.machines[i];
+        const bool isSpare =
+            options.liveFigure && !machine.spec.servesPods() && !hasFailed(machine);
+        if (takesWorkloads(picture, i) && !isSpare) machines.push_back(i);
+    }
 
     WorkerLine line;
     const std::string network =

@@ -226,7 +226,9 @@ void sayUsualPortOnce(const Survey& survey, FigureParts& figure) {
         2 * usual->second <= std::ssize(portsOf))
         return;
 
-    for (FigureCall& call : figure.calls) call.hasUsualPort = portsOf[call.to] == usual->first;
+    for (FigureCall& call : figure.calls)
+        call.hasUsualPort =
+            (holdsData(figure.parts[call.to]) ? call.ports : portsOf[call.to]) == usual->first;
     figure.usual += (figure.usual.empty() ? "" : " · ") +
                     survey.say({MAQUETA_TEXT("Board", "The usual port is {port}."),
                                 {{"port", std::to_string(*usual->first.begin())}}});

@@ -139,7 +139,7 @@ private:
                 return call.to == index && !isWayIn(parts_[call.from]);
             }));
         // The title of the frame says that lines are missing. Outside it, only a count does.
-        const std::size_t worthSaying = part.atFoot ? 4 : 1;
+        const std::size_t worthSaying = part.atFoot ? std::size_t(manyOfTools) : 1;
         if (targets >= worthSaying && !(part.atFoot && part.isHub))
             facts.insert(facts.begin(),
                          more ? survey_.count(targets, MAQUETA_TEXT("Board", "calls {n} more part"),

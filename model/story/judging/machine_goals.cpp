@@ -105,11 +105,12 @@ Obstacle lostPods(const Story& story, const Picture& now) {
             left = {.finding = Finding::NotReplaced, .machine = node.spec.name};
     }
 
-    // A DaemonSet lacks a pod on every lost node, so the others say more.
+    // A DaemonSet lacks a pod on every lost node, which is news only if nothing else ran there.
     WorkloadIds inOrder;
-    for (const bool isOnEachNode : {false, true})
-        for (const WorkloadId& each : workloads)
-            if (cluster::runsOnEachNode(each.kind) == isOnEachNode) inOrder.push_back(each);
+    const auto isOnEachNode = [](const WorkloadId& id) { return cluster::runsOnEachNode(id.kind); };
+    const bool hasOthers = !std::ranges::all_of(workloads, isOnEachNode);
+    for (const WorkloadId& each : workloads)
+        if (!hasOthers || !isOnEachNode(each)) inOrder.push_back(each);
 
     const Obstacle shortage = shortageAmong(now, inOrder);
     if (shortage && !shortage->isBlocked()) return shortage;
@@ -129,6 +130,20 @@ Obstacle lostPods(const Story& story, const Picture& now) {
 // What is missing after a later action is that action's concern.
 Obstacle unhelpedShortage(const Story& story, const Picture& now) {
     return story.meanwhile.actedAgain ? Obstacle() : anyShortage(now);
+}
+
+// A node that has returned needs a while to let go of the disks that new pods wait for.
+Verdict shortageAfterRepair(Verdict shortage, const Story& story, const Picture& now) {
+    const auto awaitsVolume = [&](std::uint32_t index) {
+        const cluster::PodPicture& pod = now.pods[index];
+        return base::isAmong(pod.look,
+                             std::array{cluster::PodLook::Assigned, cluster::PodLook::Starting}) &&
+               !now.troubleOf(pod).empty() && now.troubleOf(pod).causes.empty();
+    };
+    if (!hasSettled(now, story.meanwhile.machinesChanged) &&
+        std::ranges::any_of(podsOf(now, shortage.workload).all, awaitsVolume))
+        shortage.finding = Finding::Reconciling;
+    return shortage;
 }
 
 Obstacle returningNode(const Story& story, const Picture& now) {
@@ -225,7 +240,8 @@ Verdict judgeRepair(const Story& story, const Picture& now) {
     }
 
     if (Obstacle member = stoppedMember(story, now)) return *member;
-    if (Obstacle shortage = unhelpedShortage(story, now)) return *shortage;
+    if (Obstacle shortage = unhelpedShortage(story, now))
+        return shortageAfterRepair(*shortage, story, now);
     if (const cluster::PodPicture* pod = story.meanwhile.actedAgain ? nullptr : firstStopping(now))
         return {Finding::PodStillRuns, workloadOf(*pod)};
     return proofThatClusterWorks(story, now);
