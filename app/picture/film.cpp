@@ -60,8 +60,13 @@ bool isConcluded(const views::Frame& frame) {
     return frame.caption.outcome.value_or(story::Outcome::Open) != story::Outcome::Open;
 }
 
+bool isBeforeFirstStep(const views::Frame& frame) {
+    return !frame.story || frame.story->isSetUp ||
+           (frame.story->steps.empty() && !isConcluded(frame));
+}
+
 bool isLastConclusion(const views::Frame& frame, const FilmOptions& film) {
-    return isConcluded(frame) && frame.story->action->at >= film.laterAction;
+    return isConcluded(frame) && frame.story && frame.story->action->at >= film.laterAction;
 }
 
 // Returns the movie time of each `paceMs` of the film. Once its caption has been read, a story
@@ -93,19 +98,20 @@ std::vector<double> pacedTimes(Player& player, const FilmOptions& film, double b
 // for its first sentence, and a conclusion for both.
 std::vector<double> briskTimes(Player& player, double begin, double end) {
     constexpr double stepMs = 2500;
-    const auto captionAt = [&](double movie) {
+    const auto frameAt = [&](double movie) {
         player.scrub(movie);
-        return player.moment()->frame.caption;
+        return player.moment()->frame;
     };
 
     std::vector<double> times{begin};
     while (times.back() < end) {
         const double from = times.back();
-        const views::Caption said = captionAt(from);
+        const views::Frame first = frameAt(from);
         double to = std::min(from + paceMs, end);
-        while (to < end && captionAt(to).bold == said.bold) to = std::min(to + paceMs, end);
+        while (to < end && frameAt(to).caption.bold == first.caption.bold)
+            to = std::min(to + paceMs, end);
 
-        const bool concludes = said.outcome.value_or(story::Outcome::Open) != story::Outcome::Open;
+        const bool concludes = isConcluded(first) && !isBeforeFirstStep(first);
         const double shownMs = concludes ? conclusionMs : std::min(to - from, stepMs);
         const int paces = int(std::ceil(shownMs / paceMs));
         for (int i = 1; i <= paces; ++i) times.push_back(std::lerp(from, to, double(i) / paces));
@@ -129,7 +135,7 @@ views::Caption openingOf(const FilmOptions& film, const views::Frame& frame) {
 // Below a step it says what that means for the application, in place of why Kubernetes does it.
 views::Caption applicationCaption(const FilmOptions& film, const views::Frame& frame,
                                   const diagram::Board& figure) {
-    if (!frame.story || frame.story->isSetUp) return openingOf(film, frame);
+    if (isBeforeFirstStep(frame)) return openingOf(film, frame);
 
     views::Caption caption = frame.caption;
     if (!isConcluded(frame))
@@ -260,6 +266,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     options.stock = &stock;
     std::unique_ptr<views::FilmWriter> writer;
     QImage last;
+    views::Caption told;
     views::Transition transition;
     const int frames = std::max(1, int(std::lround(wholeMs / frameMs)));
     for (int i = 0; i < frames; ++i) {
@@ -267,7 +274,12 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
         const double movie = movieTimeAt(times, i * frameMs - hold);
         player.scrub(std::min(movie, end));
         views::Frame frame = player.moment()->frame;
-        if (tellsOfApplication) frame.caption = applicationCaption(film, frame, *options.liveBoard);
+        if (tellsOfApplication) {
+            // A later action must not open the film again.
+            if (!isBeforeFirstStep(frame) || i == 0)
+                told = applicationCaption(film, frame, *options.liveBoard);
+            frame.caption = told;
+        }
         frame.settled = movie > end;
         frame.isOfVideo = format != views::PictureFormat::Gif;
         if (options.size.isEmpty()) options.size = views::sizeOf(frame, options);

@@ -231,6 +231,17 @@ private Q_SLOTS:
         QCOMPARE(callsIn("quay.json"), "gate>fish-market?@gate/main.py:1");
     }
 
+    void daprCallsAWorkloadByItsAppId() {
+        writeIn("toll/all.yaml",
+                workload("booth") +
+                    workload("plates").replace(
+                        "{labels:", "{annotations: {dapr.io/app-id: registry}, labels:"));
+        writeIn("toll/booth/Program.cs", "Invoke(\n\"registry\", method);\n");
+
+        draw("--apply toll --no-state --to toll.json");
+        QCOMPARE(callsIn("toll.json"), "booth>plates?@booth/Program.cs:2");
+    }
+
     void aHeadlessServiceOfPeersGetsNoBox() {
         const QByteArray asks = variable("MASTER_HOST", "db-master-0.peers");
         write("peers.yaml",

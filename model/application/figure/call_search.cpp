@@ -354,7 +354,11 @@ void CallSearch::readHost(std::string_view host, std::string_view before, std::s
 
     if (find.to.empty() && isAddress && !find.from.empty())
         find.to = workloadAt(host, portAtStartOf(after), find.from);
-    if (!find.to.empty() && (isAddress || isGivenAsHost(before, after))) add(std::move(find));
+
+    const bool isDaprId =
+        find.to.kind != "Service" && before.ends_with('"') && after.starts_with('"');
+    if (!find.to.empty() && (isAddress || isDaprId || isGivenAsHost(before, after)))
+        add(std::move(find));
 }
 
 // The manifests override a default in the sources, so a caller with such a server gets no other.

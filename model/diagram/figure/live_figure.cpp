@@ -60,8 +60,9 @@ PodHealth healthOf(const application::ObjectId& id, const cluster::Picture& now,
 
 std::string fewOf(const std::set<std::string>& names) {
     constexpr std::size_t most = 4;
-    const std::string first = base::joined(names | std::views::take(most), ", ");
-    return names.size() > most ? first + " +" + std::to_string(names.size() - most) : first;
+    if (names.size() <= most + 1) return base::joined(names, ", ");
+    return base::joined(names | std::views::take(most), ", ") + " +" +
+           std::to_string(names.size() - most);
 }
 
 class StateMarker {
