@@ -79,8 +79,9 @@ void WhatHappenedCard::setRows(const QVector<StoryRow>& rows, int current, bool 
 void WhatHappenedCard::setCommand(const QString& command) {
     constexpr qsizetype mostLetters = 66; // Three lines.
     QString shown = command.size() <= mostLetters ? command : command.left(mostLetters - 1) + u'…';
-    shown.replace(" --",
-                  QStringLiteral(" -\u2060-\u2060")); // A line does not end in a flag's dashes.
+    // A line does not end in a flag's dashes. The font lacks U+2060, and the one that stood in for
+    // it would set the height of all lines.
+    shown.replace(" --", QStringLiteral(" -\uFEFF-\uFEFF"));
     if (command_->text() == shown && command_->isHidden() == command.isEmpty()) return;
 
     command_->setText(shown);
