@@ -45,9 +45,8 @@ private Q_SLOTS:
             stage.goTo(stage.picture().now + sim::seconds(seconds));
         };
         const auto clickBoard = [&](const char* name) {
-            const QRectF box = stage.canvas()->boxOf(views::partNamed(name));
             QTest::mouseClick(stage.canvas()->viewport(), Qt::LeftButton, {},
-                              stage.canvas()->mapFromScene(box.center().x(), box.top() + 4));
+                              stage.centreOf(views::partNamed(name)));
         };
 
         record();
