@@ -290,6 +290,10 @@ private Q_SLOTS:
         const QByteArray figure = read("club.svg");
         QCOMPARE(figure.count(">not in the manifests<"), 1);
         QVERIFY(figure.contains("gym<") && !figure.contains("no such Service"));
+
+        write("side.yaml", "labels: {jaeger-collector: Traces}");
+        QCOMPARE(draw("--apply club.yaml --side-file side.yaml --strict --to club.svg").status, 0);
+        QVERIFY(read("club.svg").contains(">Traces<"));
     }
 
     void examplesAreAnotherApplicationAndLabelsMayHavePlaceholders() {

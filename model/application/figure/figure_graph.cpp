@@ -34,6 +34,18 @@ void findMisspeltAccounts(Graph& graph) {
     }
 }
 
+// What a person has corrected or placed keeps its box, whatever the rules below would do.
+bool isCorrected(const ObjectId& id, const SideFile& side) {
+    const auto namesIt = [&](const std::string& name) { return name != "*" && isCalled(id, name); };
+    const auto isOfIt = [&](const auto& correction) { return namesIt(correction.first); };
+    const auto isEnd = [&](const SideFile::Call& call) {
+        return namesIt(call.from) || namesIt(call.to);
+    };
+    return side.layout.boxes.contains(id.text()) || std::ranges::any_of(side.hidden, namesIt) ||
+           std::ranges::any_of(side.labels, isOfIt) || std::ranges::any_of(side.roles, isOfIt) ||
+           std::ranges::any_of(side.groups, isOfIt) || std::ranges::any_of(side.calls, isEnd);
+}
+
 // Names get their namespace, and often a prefix, only when they are deployed. So an address that
 // names no Service likely means the workload that is called so.
 class NamesakeFinder {
@@ -80,11 +92,13 @@ private:
     std::set<std::string> chosenNamespaces_;
 };
 
-void followAddressesToNamesakes(Graph& graph) {
+void followAddressesToNamesakes(Graph& graph, const SideFile& side) {
     if (!base::findBy(graph.problems, &Problem::kind, Problem::Kind::Service)) return;
 
     const NamesakeFinder finder(graph);
     std::erase_if(graph.problems, [&](const Problem& problem) {
+        if (side.layout.boxes.contains(problem.target.text())) return false;
+
         const ObjectId service = finder.meantBy(problem);
         if (!service.empty() && finder.mayGuess(problem))
             graph.edges.push_back({.type = EdgeType::Calls,
@@ -99,7 +113,7 @@ void followAddressesToNamesakes(Graph& graph) {
 }
 
 // The members of a store find one another through a headless Service of them all, which is no part.
-void dropCallsAmongPeers(Graph& graph) {
+void dropCallsAmongPeers(Graph& graph, const SideFile& side) {
     std::map<ObjectId, std::set<ObjectId>> behind;
     for (const Edge& edge : graph.edges)
         if (const auto* service = graph.find(edge.from)->as<Service>();
@@ -110,14 +124,15 @@ void dropCallsAmongPeers(Graph& graph) {
     for (const auto& [service, workloads] : behind) isOfPeers[service] = workloads.size() > 1;
     for (const Edge& edge : graph.edges)
         if (isOfPeers[edge.to] && !behind[edge.to].contains(edge.from)) isOfPeers[edge.to] = false;
-    graph.remove([&](const Node& node) { return isOfPeers[node.id]; });
+    graph.remove(
+        [&](const Node& node) { return isOfPeers[node.id] && !isCorrected(node.id, side); });
 }
 
 // Programs have the address of a tracer, whether or not the cluster has one.
-void dropMissingMonitors(Graph& graph) {
-    std::erase_if(graph.problems, [](const Problem& problem) {
+void dropMissingMonitors(Graph& graph, const SideFile& side) {
+    std::erase_if(graph.problems, [&](const Problem& problem) {
         return problem.kind == Problem::Kind::Service && !problem.certain &&
-               namesMonitor(problem.target.name);
+               namesMonitor(problem.target.name) && !isCorrected(problem.target, side);
     });
 }
 
@@ -134,14 +149,9 @@ void dropLoneCustomObjects(Graph& graph, const SideFile& side) {
         if (edge.type != EdgeType::Uses && !isAmongCustom) joined.insert({edge.from, edge.to});
     }
 
-    const auto isCorrected = [&](const ObjectId& id) {
-        const auto isOfIt = [&](const auto& correction) { return isCalled(id, correction.first); };
-        return side.layout.boxes.contains(id.text()) || std::ranges::any_of(side.labels, isOfIt) ||
-               std::ranges::any_of(side.roles, isOfIt) || std::ranges::any_of(side.groups, isOfIt);
-    };
     graph.remove([&](const Node& node) {
         return node.as<Other>() && node.podLabels() && !joined.contains(node.id) &&
-               !isKnownStore(node) && !isMonitor(node) && !isCorrected(node.id);
+               !isKnownStore(node) && !isMonitor(node) && !isCorrected(node.id, side);
     });
 }
 
@@ -178,11 +188,11 @@ Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& sid
     addOtherKinds(graph, detail == Detail::Full);
     resolveByOperators(graph);
     findMisspeltAccounts(graph);
-    followAddressesToNamesakes(graph);
+    followAddressesToNamesakes(graph, side);
     noteMainPorts(graph);
     if (detail != Detail::Full) {
-        dropMissingMonitors(graph);
-        dropCallsAmongPeers(graph);
+        dropMissingMonitors(graph, side);
+        dropCallsAmongPeers(graph, side);
     }
     addGuessedCalls(graph);
     applySideFile(side, graph);
