@@ -134,8 +134,9 @@ views::Caption openingOf(const FilmOptions& film, const views::Frame& frame) {
 
 // Below a step it says what that means for the application, in place of why Kubernetes does it.
 views::Caption applicationCaption(const FilmOptions& film, const views::Frame& frame,
-                                  const diagram::Board& figure) {
-    if (isBeforeFirstStep(frame)) return openingOf(film, frame);
+                                  const diagram::Board& figure, const views::Caption& before) {
+    // A later action must not open the film again.
+    if (isBeforeFirstStep(frame)) return before.bold.isEmpty() ? openingOf(film, frame) : before;
 
     views::Caption caption = frame.caption;
     if (!isConcluded(frame))
@@ -274,12 +275,8 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
         const double movie = movieTimeAt(times, i * frameMs - hold);
         player.scrub(std::min(movie, end));
         views::Frame frame = player.moment()->frame;
-        if (tellsOfApplication) {
-            // A later action must not open the film again.
-            if (!isBeforeFirstStep(frame) || i == 0)
-                told = applicationCaption(film, frame, *options.liveBoard);
-            frame.caption = told;
-        }
+        if (tellsOfApplication)
+            frame.caption = told = applicationCaption(film, frame, *options.liveBoard, told);
         frame.settled = movie > end;
         frame.isOfVideo = format != views::PictureFormat::Gif;
         if (options.size.isEmpty()) options.size = views::sizeOf(frame, options);

@@ -266,6 +266,12 @@ void CallSearch::readCustomObjects(std::string_view text, FoundCall find) {
     }
 }
 
+void CallSearch::readVariables(std::string_view line, const FoundCall& find) {
+    readSharedKeys(line, find);
+    readServiceVariable(line, find);
+    if (takeWholeSecrets_.contains(find.from)) readStoreVariables(line, find);
+}
+
 // A text for several programs has a heading for each, as in "web:".
 void CallSearch::readText(std::string_view text, FoundCall find) {
     const bool hasOwner = !find.from.empty();
@@ -286,9 +292,7 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
         if (dependsOnIndent && !find.from.empty()) readDependency(line, find);
         if (line == "depends_on:") dependsOnIndent = indent;
 
-        if (hasOwner) readSharedKeys(line, find);
-        if (hasOwner) readServiceVariable(line, find);
-        if (hasOwner && takeWholeSecrets_.contains(find.from)) readStoreVariables(line, find);
+        if (hasOwner) readVariables(line, find);
         readLine(line, find);
     }
 }

@@ -33,6 +33,7 @@ private:
     void readDependency(std::string_view line, const FoundCall& find);
     void readCustomObjects(std::string_view text, FoundCall find);
     void readMissingKeys(std::string_view text, FoundCall find);
+    void readVariables(std::string_view line, const FoundCall& find);
     void readSharedKeys(std::string_view line, FoundCall find);
     void readServiceVariable(std::string_view line, FoundCall find);
     void readStoreVariables(std::string_view line, const FoundCall& find);
