@@ -59,9 +59,10 @@ std::unique_ptr<Player> playerForExport(document::Document document,
     run.seek(document.cursor);
     const bool hasAction = fromLastAction && run.actsDone() > 0;
     const sim::Time first = hasAction ? run.journal().pathAct(run.actsDone() - 1)->at : run.now();
+    const sim::Time withMessages = run.quickMoment(first - history::HistoryOptions().trail);
 
     return std::make_unique<Player>(std::move(document), configuration, std::move(run), progress,
-                                    sim::Time(), first - sim::minutes(1));
+                                    sim::Time(), withMessages);
 }
 
 } // namespace maqueta::app

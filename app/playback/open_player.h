@@ -25,8 +25,8 @@ std::unique_ptr<Player> openAtOnce(document::Document document,
                                    const document::Progress& progress,
                                    sim::Duration longRun = document::longRun);
 
-// Makes a player of a run without replaying it. Only the last minute before the document's cursor,
-// or before the last action, runs again. Earlier moments show no messages, and the rows of earlier
+// Makes a player of a run without replaying it. Only the seconds before the document's cursor, or
+// before the last action, run again. Earlier moments show no messages, and the rows of earlier
 // actions have no verdicts of their own time. No export shows either.
 std::unique_ptr<Player> playerForExport(document::Document document,
                                         const cluster::Configuration& configuration,
