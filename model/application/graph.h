@@ -9,9 +9,9 @@
 #include "base/json.h"
 #include "base/sentence.h"
 #include "traffic/http/router_outline.h"
-#include <functional>
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -212,6 +212,7 @@ struct FoundCall {
     bool isAddress = false;
     Outside outside = Outside::No;
     bool guessed = true;
+    std::int32_t port = 0; // 0 unless the address has one of the Service's ports.
 };
 
 struct Remedy {

@@ -355,6 +355,9 @@ void CallSearch::readHost(std::string_view host, std::string_view before, std::s
     const bool isAddress = isWrittenAsAddress(before, after);
     find.to = serviceAt(host, find.from);
     find.isAddress = isAddress && !find.to.empty();
+    if (const Service* service = find.isAddress ? graph_.find(find.to)->as<Service>() : nullptr;
+        service && base::findBy(service->ports, &ServicePort::port, portAtStartOf(after)))
+        find.port = portAtStartOf(after);
 
     if (find.to.empty() && isAddress && !find.from.empty())
         find.to = workloadAt(host, portAtStartOf(after), find.from);

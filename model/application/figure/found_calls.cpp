@@ -3,6 +3,7 @@
 #include "api/view/manifests.h"
 #include "application/figure/side_file.h"
 #include "application/figure/tiers.h"
+#include "application/finding/addresses.h"
 
 namespace maqueta::application {
 namespace {
@@ -18,7 +19,7 @@ std::map<ObjectId, std::vector<ObjectId>> servicesByWorkload(const Graph& graph)
 }
 
 Edge edgeOf(const FoundCall& call, const ObjectId& target) {
-    Edge edge{EdgeType::Calls, call.from, target, 0, EdgeOrigin::Variable};
+    Edge edge{EdgeType::Calls, call.from, target, call.port, EdgeOrigin::Variable};
     edge.guessed = call.guessed;
     if (call.file.empty() && call.key.empty()) edge.origin = EdgeOrigin::Guess;
     if (call.file.empty()) return edge;
@@ -54,6 +55,7 @@ void dropRefutedGuesses(Graph& graph) {
 base::Json toJson(const FoundCall& call) {
     base::Json json{{"from", call.from.text()}, {"file", call.file}, {"line", call.line}};
     if (call.outside == Outside::No && !call.key.empty()) json["key"] = call.key;
+    if (call.port != 0) json["port"] = call.port;
     switch (call.outside) {
     case Outside::No: json["to"] = call.to.text(); break;
     case Outside::Store: json["store"] = call.to.name; break;
@@ -73,6 +75,7 @@ std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls,
         const api::Located saved{json};
         FoundCall call{ids[saved.text("from")], ids[saved.text("to")], saved.text("file")};
         call.key = saved.text("key");
+        call.port = finding::portNumberOf(saved.at("port").value.dump());
         if (const base::Json& line = saved.at("line").value; line.is_number_integer())
             call.line = line.get<std::size_t>();
 
