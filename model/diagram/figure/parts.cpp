@@ -4,8 +4,6 @@
 #include "application/figure/side_file.h"
 #include "base/strings.h"
 
-#include <format>
-
 namespace maqueta::diagram {
 namespace {
 
@@ -26,7 +24,9 @@ std::string shortHostOf(const std::string& host) {
     constexpr std::size_t longest = 32;
     const std::vector<std::string_view> labels = base::split(host, '.');
     if (host.size() <= longest || labels.size() < 4) return host;
-    return std::format("{}…{}.{}", labels.front(), labels[labels.size() - 2], labels.back());
+
+    const std::size_t domain = host.rfind('.', host.rfind('.') - 1) + 1;
+    return std::string(labels.front()) + "…" + host.substr(domain);
 }
 
 constexpr std::ptrdiff_t mostEntries = 3;
