@@ -27,6 +27,20 @@ private Q_SLOTS:
                 !read("star.svg").contains(">:80<"));
     }
 
+    void aLongHostLosesItsMiddleUnlessThatTellsItApart() {
+        const auto client = [](const QByteArray& name, const QByteArray& host) {
+            return workload(name, {}, variable("DB_URL", "postgres://" + host + ".example.com/a"));
+        };
+        write("hosts.yaml", client("ant", "books.abcdefghijkl.north-1") +
+                                client("bee", "books.abcdefghijkl.south-1") +
+                                client("cow", "maps.abcdefghijkl.north-1"));
+
+        draw("--apply hosts.yaml --no-state --to hosts.svg");
+        for (const char* name : {">maps…example.com<", ">books.abcdefghijkl.north-1.example.com<",
+                                 ">books.abcdefghijkl.south-1.example.com<"})
+            QVERIFY2(read("hosts.svg").contains(name), name);
+    }
+
     void aSharedClaimIsDrawnOnce() {
         const QByteArray mount = "volumes: [{name: v, persistentVolumeClaim: {claimName: hay}}],";
         write("claim.yaml",

@@ -4,6 +4,8 @@
 #include "application/figure/side_file.h"
 #include "base/strings.h"
 
+#include <span>
+
 namespace maqueta::diagram {
 namespace {
 
@@ -24,9 +26,18 @@ std::string shortHostOf(const std::string& host) {
     constexpr std::size_t longest = 32;
     const std::vector<std::string_view> labels = base::split(host, '.');
     if (host.size() <= longest || labels.size() < 4) return host;
+    return std::string(labels.front()) + "…" + base::joined(std::span(labels).last(2), ".");
+}
 
-    const std::size_t domain = host.rfind('.', host.rfind('.') - 1) + 1;
-    return std::string(labels.front()) + "…" + host.substr(domain);
+// Hosts that differ only in their middle keep it.
+std::string nameOfBox(const application::Node& node, const application::Graph& graph) {
+    if (node.manifest) return node.id.name;
+
+    const std::string name = shortHostOf(node.id.name);
+    const auto looksAlike = [&](const application::Node& other) {
+        return !other.manifest && other.id != node.id && shortHostOf(other.id.name) == name;
+    };
+    return std::ranges::any_of(graph.nodes, looksAlike) ? node.id.name : name;
 }
 
 constexpr std::ptrdiff_t mostEntries = 3;
@@ -142,7 +153,7 @@ private:
                                 .node = &node,
                                 .services = plan.signs,
                                 .group = plan.group,
-                                .name = node.manifest ? node.id.name : shortHostOf(node.id.name)});
+                                .name = nameOfBox(node, graph_)});
         part.isHub = plan.hubCallers > 0 || application::isRegistry(node);
         describeKind(plan, part);
         if (application::isKnownStore(node))
