@@ -1,6 +1,7 @@
 #include "app/input/folder_search.h"
 
 #include "app/platform/files.h"
+#include "application/figure/call_search.h"
 #include "base/strings.h"
 
 #include <algorithm>
@@ -17,8 +18,11 @@ bool isPassedOver(const fs::path& path, bool isFolder) {
     const std::string name = base::lowerCase(path.filename().string());
     if (isFolder)
         return name.starts_with('.') ||
-               base::isListed(
-                   name, "__tests__ dist doc docs node_modules obj target test tests vendor venv");
+               base::isListed(name,
+                              "__tests__ alerting bench benchmarks dashboards dist doc docs e2e "
+                              "load-test load-tests loadtest node_modules obj target test tests "
+                              "vendor venv") ||
+               name.starts_with("k6");
     return base::isListed(base::lowerCase(path.extension().string()),
                           ".adoc .css .lock .log .map .md .rst .sum .svg") ||
            std::ranges::any_of(
@@ -66,6 +70,7 @@ FolderFinds searchForCalls(const fs::path& folder, const application::Graph& gra
     }
 
     found.calls = search.finds();
+    found.decidedKeys = search.decidedKeys();
     found.isWhole = found.isWhole && bytes <= mostSearchedBytes &&
                     found.calls.size() < application::CallSearch::mostFinds;
     return found;

@@ -1,7 +1,7 @@
 // Hands the text files of a folder to a CallSearch. It is safe on any thread.
 #pragma once
 
-#include "application/figure/call_search.h"
+#include "application/graph.h"
 
 #include <filesystem>
 #include <stop_token>
@@ -10,8 +10,9 @@ namespace maqueta::app {
 
 struct FolderFinds {
     std::vector<application::FoundCall> calls;
-    std::size_t files = 0; // That were read.
-    bool isWhole = true;   // It has met no limit.
+    std::vector<application::FoundCall> decidedKeys = {}; // See SharedKeys.
+    std::size_t files = 0;                                // That were read.
+    bool isWhole = true;                                  // It has met no limit.
 };
 
 // Follows no link, and passes over documentation, tests, libraries and what a build has made.

@@ -384,6 +384,8 @@ void searchFolders(const std::vector<fs::path>& paths, const Objects& objects,
             call.file.erase(0, call.file.find('/') + 1); // Without the folder's own name.
             if (!call.from.empty()) input.foundCalls.push_back(application::toJson(call));
         }
+        for (const application::FoundCall& key : found.decidedKeys)
+            input.foundCalls.push_back(application::toJson(key));
         if (!found.isWhole)
             base::warn(
                 input.warnings,

@@ -40,6 +40,14 @@ bool hasWorkload(const ManifestSource& source) {
     });
 }
 
+bool hasEntry(const ManifestSource* source) {
+    return std::ranges::any_of(source->objects, [](const manifest::ManifestObject& object) {
+        const api::Located manifest{object.json};
+        return base::isListed(manifest.text("kind"), "HTTPRoute Ingress IngressRoute") ||
+               base::isListed(manifest.text("spec.type"), "LoadBalancer NodePort");
+    });
+}
+
 // A repository may bring what its cluster needs, such as an ingress controller.
 bool isAddOn(const ManifestSource& source) {
     return base::isListed(
@@ -117,10 +125,12 @@ struct Candidate {
         });
     }
 
-    // A base often leaves its databases to an overlay.
-    bool hasStore() const {
-        return std::ranges::any_of(workloads,
-                                   [](const auto& workload) { return isStore(workload.second); });
+    // A base often leaves its databases and its entry to an overlay.
+    std::pair<std::ptrdiff_t, bool> storesAndEntry() const {
+        if (!isBuilt) return {};
+        const auto stores = std::ranges::count_if(
+            workloads, [](const auto& workload) { return isStore(workload.second); });
+        return {stores, std::ranges::any_of(sources, hasEntry)};
     }
 
     bool isEnvironment() const {
@@ -283,7 +293,8 @@ Folder examplesFolderOf(const Folder& root, const ManifestSource& source) {
         folder /= name;
         const std::string word = name.string();
         if (base::isListed(word, "doc docs e2e test testdata tests") ||
-            word.starts_with("example") || word.starts_with("sample"))
+            word.starts_with("example") || word.starts_with("sample") || word.starts_with("k6") ||
+            word.contains("load-test") || word.contains("loadtest"))
             return folder;
     }
     return {};
@@ -429,8 +440,10 @@ private:
         std::ranges::stable_sort(candidates, std::greater(), [&](const Candidate& each) {
             const std::size_t size = each.workloads.size();
             return std::tuple(each.isWanted, 2 * size >= most, !each.isFragment, !each.isBuilt,
-                              each.folder == parent, each.isBuilt && each.hasStore(),
-                              each.folder.filename() == "base", size, each.scalingWorkloads());
+                              each.folder == parent, each.storesAndEntry(),
+                              each.folder.filename() == "base",
+                              each.isBuilt && lastNameOf(each.folder).starts_with("prod"), size,
+                              each.scalingWorkloads());
         });
     }
 

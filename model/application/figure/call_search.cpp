@@ -1,7 +1,6 @@
 #include "application/figure/call_search.h"
 
 #include "api/view/manifests.h"
-#include "api/view/references.h"
 #include "application/figure/other_kinds.h"
 #include "application/figure/side_file.h"
 #include "application/figure/source_lines.h"
@@ -20,21 +19,17 @@ bool mayHavePages(const ObjectId& workload) {
                                [&](std::string_view word) { return workload.name.contains(word); });
 }
 
-bool listsLibraries(std::string_view path) {
-    return path.ends_with(".csproj") ||
-           base::isListed(path.substr(path.rfind('/') + 1),
-                          "build.gradle build.gradle.kts Cargo.toml composer.json Gemfile go.mod "
-                          "package.json Pipfile pom.xml pyproject.toml requirements.txt");
-}
-
-// A program probes itself, and lists the pages that may call it.
+// A program probes itself, and lists the pages that may call it, often one on each line.
 bool isOfProbeOrCors(std::string_view line) {
     return line.starts_with("test:") || line.starts_with("HEALTHCHECK") ||
-           line.contains("Origins(") || line.contains("CrossOrigin");
+           line.contains("Origins(") || line.contains("CrossOrigin") ||
+           base::trimmed(line, "\"' ").starts_with("http://localhost");
 }
 
-bool isServedToBrowsers(std::string_view path) {
-    return path.contains("/public/") || path.contains("/static/") || path.contains("/wwwroot/");
+// Spring asks a registry for the address of such a name.
+bool namesFeignClient(std::string_view before) {
+    return before.starts_with("@feignclient(") && before.ends_with('"') &&
+           std::ranges::count(before, '"') == 1 && !before.contains("contextid");
 }
 
 bool isCustomVersion(std::string_view apiVersion) {
@@ -44,7 +39,8 @@ bool isCustomVersion(std::string_view apiVersion) {
 
 } // namespace
 
-CallSearch::CallSearch(const Graph& graph) : graph_(graph), names_(graph), stores_(graph) {
+CallSearch::CallSearch(const Graph& graph)
+    : graph_(graph), given_(graph), names_(graph), shared_(graph), stores_(graph) {
     for (const Node& node : graph.nodes) {
         if (node.as<Service>()) services_.emplace(node.id.name, node.id);
         if (!node.as<Workload>()) continue;
@@ -56,15 +52,11 @@ CallSearch::CallSearch(const Graph& graph) : graph_(graph), names_(graph), store
         const Labels notes = labelsAt(api::templateOf(*node.manifest).at("metadata.annotations"));
         if (notes.contains("dapr.io/app-id"))
             services_.emplace(notes.at("dapr.io/app-id"), node.id);
-
-        noteMissingKeys(node);
-        noteGivenKeys(node);
     }
 
     for (const Edge& edge : graph.edges) {
         if (edge.type == EdgeType::Calls && !edge.guessed)
             certainCalls_.emplace(edge.from, edge.to);
-        if (!edge.sharedKey.empty()) sharedKeys_[edge.from].emplace(edge.sharedKey, edge.to);
         if (edge.type != EdgeType::Selects) continue;
 
         behind_[edge.from].insert(edge.to);
@@ -74,43 +66,6 @@ CallSearch::CallSearch(const Graph& graph) : graph_(graph), names_(graph), store
         for (const ObjectId& workload : behind_[service]) certainCalls_.emplace(caller, workload);
 
     for (const FoundCall& call : graph.foundCalls) outside_.addPublic(call.to.name);
-}
-
-void CallSearch::noteMissingKeys(const Node& workload) {
-    for (const api::Reference& reference : api::referencesOf(*workload.manifest)) {
-        if (reference.isSecretInEnvironment() && reference.keys.empty())
-            takeWholeSecrets_.insert(workload.id);
-
-        const Node* source =
-            graph_.find({reference.target.kind, reference.target.ns, reference.target.name});
-        if (source && source->manifest) continue;
-
-        for (const api::Located& key : reference.keys)
-            missingKeys_.emplace(key.text(), workload.id);
-    }
-}
-
-// A value with a blank to fill in is none.
-void CallSearch::noteGivenKeys(const Node& workload) {
-    const auto note = [&](const std::string& key, const std::string& value) {
-        if (!value.empty() && value.find_first_of("$<{") == value.npos)
-            givenValues_[{workload.id, key}] = base::lowerCase(value);
-    };
-
-    for (const api::Located& container : api::containersOf(*workload.manifest))
-        for (const api::Located& variable : container.all("env"))
-            note(variable.text("name"), variable.text("value"));
-
-    for (const api::Reference& reference : api::referencesOf(*workload.manifest)) {
-        const Node* map = graph_.find(reference.target);
-        if (reference.target.kind != "ConfigMap" || !map || !map->manifest) continue;
-
-        for (const auto& [key, value] : labelsAt(api::Located{*map->manifest}.at("data")))
-            if (reference.use == api::Reference::Use::Files)
-                givenFiles_.emplace(workload.id, key);
-            else if (reference.keys.empty())
-                note(key, value);
-    }
 }
 
 ObjectId CallSearch::serviceAt(std::string_view host, const ObjectId& caller) const {
@@ -135,64 +90,77 @@ void CallSearch::read(const std::string& path, std::string_view text) {
     const bool isOfSeveral = text.starts_with("services:") || base::contains(text, "\nservices:");
     const bool isCompose =
         isOfSeveral && (base::contains(text, " image:") || base::contains(text, " build:"));
-    const FoundCall find{isCompose ? ObjectId() : names_.ownerOf(path), {}, path};
-    if (givenFiles_.contains({find.from, path.substr(path.rfind('/') + 1)})) return;
+    FoundCall find{isCompose ? ObjectId() : names_.ownerOf(path), {}, path};
+    if (find.from.empty() && isProgramCode(path)) find.from = names_.onlyProgram();
+    if (given_.hasFile(find.from, path.substr(path.rfind('/') + 1))) return;
 
-    if (!find.from.empty() && listsLibraries(path)) readLibraries(text, find);
+    if (listsLibraries(path)) readLibraries(text, find);
+    if (isProgramCode(path) && find.from.empty()) shared_.readCommonCode(text, find);
+    if (!isManifest && !find.from.empty())
+        for (FoundCall& call : shared_.callsIn(text, find)) add(std::move(call));
+
     isManifest ? readCustomObjects(text, find) : readText(text, find);
-    if (isManifest && !missingKeys_.empty()) readMissingKeys(text, find);
+    if (isManifest && !given_.missingKeys().empty()) readMissingKeys(text, find);
 }
 
-// The client of a product calls the one such store that the application has for it. Lists of
-// libraries are often copied, so they do not count where manifests give others the store's address.
 void CallSearch::readLibraries(std::string_view text, FoundCall find) {
     const bool hasOwnDatabase =
         std::ranges::any_of(base::wordsOf("h2database hsqldb sqlite Sqlite InMemory"),
                             [&](std::string_view library) { return text.contains(library); });
 
+    shared_.noteLibraryList(find.from);
     for (const std::string_view whole : base::split(text, '\n')) {
         const std::string_view line = base::trimmed(whole);
         ++find.line;
-        const std::string_view product = isCommentLine(line) ? "" : productOfLibrary(line);
+        const bool isProse =
+            find.file.ends_with("pom.xml") ? !line.contains("<artifactId>") : isCommentLine(line);
+        const std::string_view product = isProse ? "" : productOfLibrary(line);
         if (product.empty() || line.ends_with("// indirect")) continue;
 
-        const std::vector<const Node*> meant = stores_.storesFor(find.from, product);
+        if (!find.from.empty())
+            readClient(product, hasOwnDatabase, find);
+        else if (isOfLibrary(find.file))
+            shared_.noteCommonClient(product);
+    }
+}
+
+// The client of a product calls the one such store that the application has for it. Lists of
+// libraries are often copied, so they do not count where manifests give others the store's address.
+void CallSearch::readClient(std::string_view product, bool hasOwnDatabase, FoundCall find) {
+    const std::vector<const Node*> meant = stores_.storesFor(find.from, product);
+    if (meant.size() == 1) {
+        const ObjectId& store = meant.front()->id;
         const auto isGivenIt = [&](const auto& call) {
-            return call.second == meant.front()->id && !call.first.kind.ends_with("Job") &&
+            return call.second == store && !call.first.kind.ends_with("Job") &&
                    productIn(call.first.name) != product;
         };
-        if (meant.size() == 1 && (!sharedKeyOf(find.from, meant.front()->id).empty() ||
-                                  std::ranges::none_of(certainCalls_, isGivenIt)))
-            addCallOfStore(find, *meant.front());
-
-        const bool isLone = meant.empty() && isDatabase(product) && !hasOwnDatabase &&
-                            !stores_.callsSuch(find.from, {});
-        if (isLone)
-            loneClients_.try_emplace(find.from, FoundCall{.from = find.from,
-                                                          .to = externalId(std::string(product)),
-                                                          .file = find.file,
-                                                          .line = find.line,
-                                                          .outside = Outside::Store});
+        const bool hasAddress =
+            !shared_.keyOf(find.from, store).empty() || certainCalls_.contains({find.from, store});
+        if (hasAddress || std::ranges::none_of(certainCalls_, isGivenIt))
+            addCallOfStore(std::move(find), *meant.front());
+        return;
     }
+
+    const bool isLone = meant.empty() && isDatabase(product) && !hasOwnDatabase &&
+                        !stores_.has(product) && !stores_.callsSuch(find.from, {});
+    find.to = externalId(std::string(product));
+    find.outside = Outside::Store;
+    if (isLone) loneClients_.try_emplace(find.from, find);
 }
 
 // Programs also wait for those that they never call, but hardly for such a store.
 void CallSearch::readDependency(std::string_view line, const FoundCall& find) {
     const std::set<ObjectId>& behind = behind_[serviceAt(base::trimmed(line, "-:\"' "), find.from)];
-    if (behind.size() == 1 && isKnownStore(*graph_.find(*behind.begin())))
+    if (behind.size() == 1 && isKnownStore(*graph_.find(*behind.begin())) &&
+        !isRegistry(*graph_.find(find.from)))
         addCallOfStore(find, *graph_.find(*behind.begin()));
-}
-
-std::string CallSearch::sharedKeyOf(const ObjectId& caller, const ObjectId& store) {
-    for (const auto& [key, service] : sharedKeys_[caller])
-        if (service == store || behind_[service].contains(store)) return key;
-    return {};
 }
 
 // The caller then reads the key of shared settings that has this store, even if no source names it.
 void CallSearch::addCallOfStore(FoundCall find, const Node& store) {
     find.to = store.id;
-    find.key = sharedKeyOf(find.from, store.id);
+    find.key = shared_.keyOf(find.from, store.id);
+    shared_.noteUsed(store.id);
     if (!find.key.empty() || !stores_.callsSuch(find.from, productOf(store))) add(std::move(find));
 }
 
@@ -203,53 +171,60 @@ void CallSearch::readMissingKeys(std::string_view text, FoundCall find) {
         ++find.line;
         if (isCommentLine(line)) continue;
 
-        for (auto [at, end] = missingKeys_.equal_range(keyOfLine(line)); at != end; ++at) {
+        for (auto [at, end] = given_.missingKeys().equal_range(keyOfLine(line)); at != end; ++at) {
             find.from = at->second;
             readLine(line, find);
         }
     }
 }
 
-void CallSearch::readSharedKeys(std::string_view line, FoundCall find) {
-    const auto keys = sharedKeys_.find(find.from);
-    if (keys == sharedKeys_.end()) return;
+void CallSearch::readVariables(std::string_view line, const FoundCall& find) {
+    for (const std::string_view name : variablesIn(line)) {
+        FoundCall call = find;
+        call.key = name;
+        if (namesStore(name) && given_.takesWholeSecret(find.from)) readStoreVariable(call);
 
-    for (const auto& [key, service] : keys->second)
-        if (hasWord(line, key)) {
-            find.key = key;
-            find.to = service;
-            find.isAddress = true;
-            add(find);
-        }
-}
-
-// The kubelet gives each pod a variable such as LINK_MANAGER_SERVICE_HOST for each Service.
-void CallSearch::readServiceVariable(std::string_view line, FoundCall find) {
-    const std::size_t end = line.find("_SERVICE_HOST");
-    if (end == line.npos) return;
-
-    const std::string_view before = line.substr(0, end);
-    const std::size_t begin = before.find_last_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789") + 1;
-    find.to = serviceAt(base::lowerCase(before.substr(begin)), find.from);
-    if (!find.to.empty()) add(std::move(find));
-}
-
-void CallSearch::readStoreVariables(std::string_view line, const FoundCall& find) {
-    constexpr std::string_view letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_";
-    for (std::size_t at = line.find_first_of(letters); at != line.npos;) {
-        const std::size_t end = line.find_first_not_of(letters, at);
-        const std::string key(line.substr(at, end - at));
-        at = line.find_first_of(letters, end);
-        if (!key.contains('_') || !namesStore(key) ||
-            hasServer(find.from, outsideServerAt({}, 0, key)))
-            continue;
-
-        if (std::optional<FoundCall> call = stores_.callBy(find.from, key)) {
-            call->file = find.file;
-            call->line = find.line;
-            add(*std::move(call));
-        }
+        call.to = targetOfVariable(find.from, call.key);
+        if (!call.to.empty()) add(std::move(call));
     }
+}
+
+void CallSearch::readStoreVariable(const FoundCall& find) {
+    const bool isKnown = given_.valueOf(find.from, find.key) ||
+                         hasServer(find.from, outsideServerAt({}, 0, find.key));
+    if (isKnown) return;
+
+    if (std::optional<FoundCall> call = stores_.callBy(find.from, find.key)) {
+        call->file = find.file;
+        call->line = find.line;
+        add(*std::move(call));
+    }
+}
+
+// The kubelet gives each pod a variable such as ORDERS_SERVICE_HOST for each Service. One such as
+// ORDERS_URL names its target too, where the manifests do not have its value.
+ObjectId CallSearch::targetOfVariable(const ObjectId& caller, const std::string& key) const {
+    constexpr std::string_view ofKubelet = "_SERVICE_HOST";
+    const std::string lower = base::lowerCase(key);
+    if (key.ends_with(ofKubelet))
+        if (ObjectId service = serviceAt(lower.substr(0, key.size() - ofKubelet.size()), caller);
+            !service.empty())
+            return service;
+
+    const bool isOfBuild = base::isListed(base::cut(key, '_').first, "NEXT REACT VITE VUE");
+    const bool isGivenElsewhere = isOfBuild ? !callsAny(caller) : given_.takesWholeSecret(caller);
+    if (!isGivenElsewhere || !finding::namesServer(key) || finding::isForBrowsers(key) ||
+        namesStore(key) || given_.valueOf(caller, key))
+        return {};
+
+    std::vector<std::string_view> words = base::wordsOf(lower, "_");
+    std::erase_if(words, [](std::string_view word) {
+        return base::isListed(word, "addr address app base endpoint grpc host internal next public "
+                                    "react uri url vite vue");
+    });
+    const ObjectId target = names_.named(base::joined(words, "-"));
+    return target.empty() || target.kind.ends_with("Job") || mayHavePages(target) ? ObjectId()
+                                                                                  : target;
 }
 
 // The graph has the calls of Kubernetes' own kinds already.
@@ -264,12 +239,6 @@ void CallSearch::readCustomObjects(std::string_view text, FoundCall find) {
         if (isCustomVersion(valueAfter(object, "apiVersion:"))) readText(object, inObject);
         find.line += std::size_t(std::ranges::count(object, '\n')) + 1;
     }
-}
-
-void CallSearch::readVariables(std::string_view line, const FoundCall& find) {
-    readSharedKeys(line, find);
-    readServiceVariable(line, find);
-    if (takeWholeSecrets_.contains(find.from)) readStoreVariables(line, find);
 }
 
 // A text for several programs has a heading for each, as in "web:".
@@ -293,6 +262,7 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
         if (line == "depends_on:") dependsOnIndent = indent;
 
         if (hasOwner) readVariables(line, find);
+        if (dependsOnIndent) shared_.noteInCompose(find.from);
         readLine(line, find);
     }
 }
@@ -304,7 +274,7 @@ ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port,
     if (host.ends_with('.') || host.contains(".svc")) host = base::cut(host, '.').first;
     if (!isLocal && host.contains('.')) return {};
     ObjectId server = isLocal ? ObjectId() : names_.named(host);
-    if (!server.empty()) return certainCalls_.contains({server, caller}) ? ObjectId() : server;
+    if (!server.empty()) return server.kind.ends_with("Job") ? ObjectId() : server;
 
     const auto found = listeners_.find(port);
     if (port == 0 || found == listeners_.end() || found->second.size() != 1) return {};
@@ -315,11 +285,15 @@ ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port,
         return hasServer(caller, isQueue(store) ? Outside::Queue : Outside::Store) ? ObjectId()
                                                                                    : server;
 
+    if (isRegistry(*graph_.find(server))) return server;
+
     // A port alone is weak evidence, so it only connects what nothing else does.
-    const bool isConnected = std::ranges::any_of(certainCalls_, [&](const auto& call) {
-        return call == std::pair(server, caller) ||
-               (call.second == server && !isMonitor(*graph_.find(call.first)));
-    });
+    const auto isOfProgram = [&](const auto& call) {
+        return call.second == server && !isMonitor(*graph_.find(call.first));
+    };
+    const bool isConnected = runsInBrowser(*graph_.find(caller))
+                                 ? callsAny(caller)
+                                 : std::ranges::any_of(certainCalls_, isOfProgram);
     const bool hasPages = mayHavePages(server) || isMonitor(*graph_.find(server));
     return isLocal && !isConnected && !hasPages ? server : ObjectId();
 }
@@ -340,6 +314,7 @@ void CallSearch::readLine(std::string_view line, FoundCall find) {
         const std::string_view before = text.substr(first, begin - first);
         const std::string_view after = text.substr(end, reach);
         const bool mayBeHost = before.ends_with("://") || portAtStartOf(after) != 0 ||
+                               namesFeignClient(before) ||
                                services_.contains(base::cut(word, '.').first);
         if (word.empty() || !mayBeHost) continue;
 
@@ -352,14 +327,15 @@ void CallSearch::readLine(std::string_view line, FoundCall find) {
 
 void CallSearch::readHost(std::string_view host, std::string_view before, std::string_view after,
                           FoundCall find) {
-    const bool isAddress = isWrittenAsAddress(before, after);
+    const bool isAddress = isWrittenAsAddress(before, after) || namesFeignClient(before);
     find.to = serviceAt(host, find.from);
     find.isAddress = isAddress && !find.to.empty();
     if (const Service* service = find.isAddress ? graph_.find(find.to)->as<Service>() : nullptr;
         service && base::findBy(service->ports, &ServicePort::port, portAtStartOf(after)))
         find.port = portAtStartOf(after);
 
-    if (find.to.empty() && isAddress && !find.from.empty())
+    const bool meansItself = host == "localhost" && find.file.contains("compose");
+    if (find.to.empty() && isAddress && !find.from.empty() && !meansItself)
         find.to = workloadAt(host, portAtStartOf(after), find.from);
 
     const bool isDaprId =
@@ -387,8 +363,13 @@ void CallSearch::readOutside(std::string_view line, FoundCall find) {
 
 // The value that the manifests give a variable replaces that of any other file.
 bool CallSearch::isOverridden(const FoundCall& find, std::string_view host) const {
-    const auto given = givenValues_.find({find.from, find.key});
-    return given != givenValues_.end() && !given->second.contains(host);
+    const std::string* given = given_.valueOf(find.from, find.key);
+    return given && !given->contains(host);
+}
+
+bool CallSearch::callsAny(const ObjectId& caller) const {
+    const auto first = certainCalls_.lower_bound({caller, {}});
+    return first != certainCalls_.end() && first->first == caller;
 }
 
 bool CallSearch::hasServer(const ObjectId& caller, Outside what) const {
@@ -411,9 +392,12 @@ void CallSearch::add(FoundCall find) {
         return;
 
     if (behind.size() == 1) find.to = *behind.begin();
-    if (const Node* target = graph_.find(find.to);
-        target && isKnownStore(*target) && isServedToBrowsers(find.file))
+    const bool isOfStore = graph_.find(find.to) && isKnownStore(*graph_.find(find.to));
+    if (certainCalls_.contains({find.to, find.from}) || shared_.leadsElsewhere(find) ||
+        (isOfStore && isServedToBrowsers(find.file)))
         return;
+
+    if (!shared_.keyOf(find.from, find.to).empty()) shared_.noteUsed(find.to);
 
     const std::string caller = find.from.empty() ? '~' + find.file : find.from.text();
     const auto [known, isNew] = finds_.try_emplace({caller, find.to}, find);
@@ -421,9 +405,36 @@ void CallSearch::add(FoundCall find) {
     if (find.isAddress && !known->second.isAddress) known->second = std::move(find);
 }
 
+// A worker often runs the image of a server, and uses the same stores.
+void CallSearch::addCallsOfTwins(Finds& finds) const {
+    for (const auto& [ends, find] : Finds(finds)) {
+        const Node* target = graph_.find(find.to);
+        const bool isOfStore = !target || isKnownStore(*target) || !productOf(*target).empty();
+        const bool isOfDatabase = !target || isDatabase(productOf(*target));
+        for (const ObjectId& twin : names_.twinsOf(find.from)) {
+            const std::string key = shared_.keyOf(twin, find.to);
+            const bool mayHaveAddress =
+                !key.empty() || (isOfStore && given_.takesWholeSecret(twin));
+            const bool follows = mayHaveAddress && (!twin.kind.ends_with("Job") || isOfDatabase);
+            if (!follows || twin == find.to || certainCalls_.contains({twin, find.to})) continue;
+
+            FoundCall own = find;
+            own.from = twin;
+            own.key = key;
+            finds.try_emplace({twin.text(), own.to}, own);
+        }
+    }
+}
+
 std::vector<FoundCall> CallSearch::finds() const {
+    Finds finds = finds_;
+    std::erase_if(finds, [&](const auto& each) { return shared_.isCopiedLibrary(each.second); });
+    addCallsOfTwins(finds);
+    for (const FoundCall& call : shared_.callsOfCommonCode(names_))
+        finds.try_emplace({call.from.text(), call.to}, call);
+
     std::vector<FoundCall> all;
-    for (const auto& [key, find] : finds_) all.push_back(find);
+    for (const auto& [key, find] : finds) all.push_back(find);
     if (loneClients_.empty()) return all;
 
     std::vector<FoundCall> known = callsOfStoreVariables(graph_);

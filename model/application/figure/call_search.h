@@ -4,11 +4,11 @@
 #pragma once
 
 #include "application/figure/found_calls.h"
+#include "application/figure/given_settings.h"
+#include "application/figure/shared_keys.h"
 #include "application/figure/store_guesses.h"
 #include "application/figure/workload_names.h"
 #include "application/graph.h"
-
-#include <array>
 
 namespace maqueta::application {
 
@@ -23,20 +23,19 @@ public:
     void read(const std::string& path, std::string_view text);
     // Returns each call once, except calls that the graph already has without guessing.
     std::vector<FoundCall> finds() const;
+    // See SharedKeys::decidedKeys().
+    std::vector<FoundCall> decidedKeys() const { return shared_.decidedKeys(); }
 
 private:
-    void noteMissingKeys(const Node& workload);
-    void noteGivenKeys(const Node& workload);
-
     void readText(std::string_view text, FoundCall find);
     void readLibraries(std::string_view text, FoundCall find);
+    void readClient(std::string_view product, bool hasOwnDatabase, FoundCall find);
     void readDependency(std::string_view line, const FoundCall& find);
     void readCustomObjects(std::string_view text, FoundCall find);
     void readMissingKeys(std::string_view text, FoundCall find);
     void readVariables(std::string_view line, const FoundCall& find);
-    void readSharedKeys(std::string_view line, FoundCall find);
-    void readServiceVariable(std::string_view line, FoundCall find);
-    void readStoreVariables(std::string_view line, const FoundCall& find);
+    void readStoreVariable(const FoundCall& find);
+    ObjectId targetOfVariable(const ObjectId& caller, const std::string& key) const;
 
     ObjectId serviceAt(std::string_view host, const ObjectId& caller) const;
     ObjectId workloadAt(std::string_view host, std::int32_t port, const ObjectId& caller) const;
@@ -44,30 +43,28 @@ private:
     void readHost(std::string_view host, std::string_view before, std::string_view after,
                   FoundCall find);
     void readOutside(std::string_view line, FoundCall find);
+    bool callsAny(const ObjectId& caller) const; // For certain.
     bool hasServer(const ObjectId& caller, Outside what) const;
     bool isOverridden(const FoundCall& find, std::string_view host) const;
-    std::string sharedKeyOf(const ObjectId& caller, const ObjectId& store);
     void addCallOfStore(FoundCall find, const Node& store);
     void add(FoundCall find);
+
+    using Finds = std::map<std::pair<std::string, ObjectId>, FoundCall>; // By caller, and target.
+    void addCallsOfTwins(Finds& finds) const;
 
     const Graph& graph_;
     std::multimap<std::string, ObjectId, std::less<>> services_; // By name.
     std::map<ObjectId, std::set<ObjectId>> behind_;              // The workloads of each Service.
     std::set<std::pair<ObjectId, ObjectId>> certainCalls_;
-    // Workloads by the keys that they take from a ConfigMap or a Secret that is not there.
-    std::multimap<std::string, ObjectId> missingKeys_;
-    // For each workload, the keys of shared settings that it may read, with the Services in them.
-    std::map<ObjectId, std::set<std::pair<std::string, ObjectId>>> sharedKeys_;
-    std::map<std::pair<ObjectId, std::string>, std::string> givenValues_; // By the manifests.
-    std::set<std::pair<ObjectId, std::string>> givenFiles_;
+    GivenSettings given_;
     // The clients of databases that the cluster lacks. They count if nothing tells more.
     std::map<ObjectId, FoundCall> loneClients_;
     OutsideNames outside_;
     WorkloadNames names_;
+    SharedKeys shared_;
     StoreGuesser stores_;
-    std::set<ObjectId> takeWholeSecrets_; // Their manifests do not name their variables.
-    std::map<std::int32_t, std::set<ObjectId>> listeners_;        // By port.
-    std::map<std::pair<std::string, ObjectId>, FoundCall> finds_; // By caller or file, and target.
+    std::map<std::int32_t, std::set<ObjectId>> listeners_; // By port.
+    Finds finds_; // A file stands for a caller that is not known.
 };
 
 } // namespace maqueta::application

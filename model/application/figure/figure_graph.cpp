@@ -68,7 +68,7 @@ public:
             !graph_.find(problem.object)->podLabels())
             return {};
 
-        const auto named = services_.find(names_.named(asked.name));
+        const auto named = services_.find(workloadCalled(asked.name));
         const ObjectId service =
             named == services_.end() ? ObjectId{"Service", "default", asked.name} : named->second;
         const bool isElsewhere = service.ns != asked.ns && chosenNamespaces_.contains(service.ns) &&
@@ -78,13 +78,32 @@ public:
 
     // A guess neither leads back to its caller, nor opposes a known call.
     bool mayGuess(const Problem& problem) const {
-        const ObjectId target = names_.named(problem.target.name);
+        const ObjectId target = workloadCalled(problem.target.name);
         const auto own = services_.find(problem.object);
         return target != problem.object &&
                (own == services_.end() || !calls_.contains({target, own->second}));
     }
 
 private:
+    // A store is known by its product too, so "shop-kafka" means the only Kafka.
+    ObjectId workloadCalled(const std::string& name) const {
+        if (ObjectId named = names_.named(name); !named.empty()) return named;
+
+        const std::string last = name.substr(name.rfind('-') + 1);
+        const std::string_view product = productIn(last);
+        std::vector<ObjectId> alike;
+        for (const auto& [workload, service] : services_) {
+            const Node& node = *graph_.find(workload);
+            const bool runsIt = node.as<Workload>() && imageNameOf(*node.as<Workload>()) == last;
+            const bool isOfAnother = !names_.named(stemOfStore(workload.name)).empty();
+            if ((runsIt ||
+                 (!product.empty() && isKnownStore(node) && productOf(node) == product)) &&
+                (!isOfAnother || workload.name == last))
+                alike.push_back(workload);
+        }
+        return alike.size() == 1 ? alike.front() : ObjectId();
+    }
+
     const Graph& graph_;
     const WorkloadNames names_;
     std::map<ObjectId, ObjectId> services_; // By workload.
@@ -155,6 +174,19 @@ void dropLoneCustomObjects(Graph& graph, const SideFile& side) {
     });
 }
 
+// The pods of a Job may have the labels of a server, and serve nothing.
+void dropSelectedJobs(Graph& graph, const SideFile& side) {
+    std::set<ObjectId> haveServers;
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Selects && !edge.to.kind.ends_with("Job"))
+            haveServers.insert(edge.from);
+
+    std::erase_if(graph.edges, [&](const Edge& edge) {
+        return edge.type == EdgeType::Selects && edge.to.kind.ends_with("Job") &&
+               haveServers.contains(edge.from) && !side.layout.boxes.contains(edge.from.text());
+    });
+}
+
 // A further port often belongs to a sidecar.
 void noteMainPorts(Graph& graph) {
     std::map<ObjectId, std::set<std::int32_t>> ports;
@@ -188,6 +220,7 @@ Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& sid
     addOtherKinds(graph, detail == Detail::Full);
     resolveByOperators(graph);
     findMisspeltAccounts(graph);
+    if (detail != Detail::Full) dropSelectedJobs(graph, side);
     followAddressesToNamesakes(graph, side);
     noteMainPorts(graph);
     if (detail != Detail::Full) {

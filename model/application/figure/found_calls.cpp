@@ -37,7 +37,7 @@ void dropRefutedGuesses(Graph& graph) {
     std::set<std::string> namedKeys;
     std::set<Ends> found;
     for (const FoundCall& call : graph.foundCalls) {
-        if (call.file.empty()) continue;
+        if (call.file.empty() && !call.from.empty()) continue;
 
         namedKeys.insert(call.key);
         found.emplace(call.from, call.to);
@@ -53,6 +53,8 @@ void dropRefutedGuesses(Graph& graph) {
 } // namespace
 
 base::Json toJson(const FoundCall& call) {
+    if (call.from.empty()) return {{"to", call.to.text()}, {"key", call.key}};
+
     base::Json json{{"from", call.from.text()}, {"file", call.file}, {"line", call.line}};
     if (call.outside == Outside::No && !call.key.empty()) json["key"] = call.key;
     if (call.port != 0) json["port"] = call.port;
@@ -85,7 +87,9 @@ std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls,
                 call.to = externalId(name);
                 call.outside = what;
             }
-        if (!call.from.empty() && !call.to.empty()) found.push_back(std::move(call));
+        const bool isDecidedKey = !json.contains("from") && !call.key.empty();
+        if ((!call.from.empty() || isDecidedKey) && !call.to.empty())
+            found.push_back(std::move(call));
     }
     return found;
 }

@@ -10,7 +10,8 @@ base::Json toJson(const FoundCall& call);
 // Leaves out what is no call between objects of the graph, or to a server outside.
 std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls, const Graph& graph);
 
-// Where the sources of some workloads name an Edge::sharedKey, the guesses of the others go.
+// Where the sources of some workloads name an Edge::sharedKey, the guesses of the others go. A call
+// without a caller says so of its key.
 void addFoundCalls(Graph& graph);
 
 // Gives each server outside the cluster one box. A host that is no secret names it. Otherwise the

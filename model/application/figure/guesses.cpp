@@ -267,18 +267,6 @@ void dropGuessesOfServers(Graph& graph, const std::set<ObjectId>& stores) {
     });
 }
 
-bool runsInBrowser(const Node& workload) {
-    const auto saysSo = [](std::string_view name) {
-        return std::ranges::any_of(base::wordsOf(name, "-"), [](std::string_view word) {
-            return base::isListed(word, "client front frontend ui");
-        });
-    };
-    return saysSo(workload.id.name) ||
-           (workload.podLabels() &&
-            std::ranges::any_of(*workload.podLabels(),
-                                [&](const auto& label) { return saysSo(label.second); }));
-}
-
 // Returns the Services of stores, and those without pods, which may be one.
 std::set<ObjectId> servicesOfStores(const Graph& graph) {
     std::set<ObjectId> services;
@@ -295,6 +283,39 @@ void dropGuessesOfJobs(Graph& graph, const std::set<ObjectId>& stores) {
     std::erase_if(graph.edges, [&](const Edge& call) {
         return call.guessed && call.from.kind.ends_with("Job") && call.to.kind == "Service" &&
                !stores.contains(call.to);
+    });
+}
+
+// A Job that sets the database up has no use for the other stores.
+void dropGuessesOfMigrations(Graph& graph) {
+    std::set<ObjectId> databases, migrations;
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Selects && isDatabase(productOf(*graph.find(edge.to))))
+            databases.insert(edge.from);
+    for (const Node& node : graph.nodes)
+        if (node.id.kind == "Job" &&
+            (node.id.name.contains("migrat") || node.id.name.contains("db-")))
+            migrations.insert(node.id);
+
+    std::erase_if(graph.edges, [&](const Edge& call) {
+        return call.guessed && migrations.contains(call.from) && !databases.empty() &&
+               !databases.contains(call.to);
+    });
+}
+
+// The server of a front end passes requests on only while its authors work on it. In the cluster,
+// browsers send them to the router.
+void dropCallsThatARouterTakes(Graph& graph) {
+    std::set<ObjectId> routed;
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Routes) routed.insert(edge.to);
+
+    std::erase_if(graph.edges, [&](const Edge& call) {
+        const bool isOfProxy = call.file.contains("nginx") || call.file.contains("Dockerfile") ||
+                               call.file.contains("Caddyfile") || call.file.contains(".conf.") ||
+                               call.file.ends_with(".conf");
+        return !call.file.empty() && !isOfProxy && routed.contains(call.to) &&
+               runsInBrowser(*graph.find(call.from));
     });
 }
 
@@ -337,6 +358,8 @@ void addGuessedCalls(Graph& graph) {
 
     std::ranges::move(callsOfStoreVariables(graph), std::back_inserter(graph.foundCalls));
     addFoundCalls(graph);
+    dropGuessesOfMigrations(graph);
+    dropCallsThatARouterTakes(graph);
     graph.sort();
 }
 

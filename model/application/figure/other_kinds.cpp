@@ -1,6 +1,7 @@
 #include "application/figure/other_kinds.h"
 
 #include "api/view/manifests.h"
+#include "application/figure/tiers.h"
 #include "application/finding/addresses.h"
 #include "base/strings.h"
 
@@ -159,6 +160,18 @@ EdgeType edgeTypeFrom(const Node& holder) {
     return holder.as<Workload>() ? EdgeType::Calls : EdgeType::Protects;
 }
 
+// The operator of a database puts its address and password into a Secret that is named after it.
+void addCallsByMadeSecrets(Graph& graph, const Node& store) {
+    for (const Problem& problem : graph.problems)
+        if (problem.target.kind == "Secret" && problem.target.ns == store.id.ns &&
+            problem.target.name.starts_with(store.id.name + '-'))
+            graph.edges.push_back({.type = EdgeType::Calls,
+                                   .from = problem.object,
+                                   .to = store.id,
+                                   .origin = EdgeOrigin::Guess,
+                                   .guessed = true});
+}
+
 // Handles the problems whose missing target the operator of `resource` will create.
 void replaceProblemsByEdges(Graph& graph, const Node& resource) {
     std::erase_if(graph.problems, [&](const Problem& problem) {
@@ -260,6 +273,7 @@ void resolveByOperators(Graph& graph) {
     for (const Node& resource : graph.nodes) {
         if (resource.id.group.empty() || !resource.as<Other>()) continue;
         addEdgesForMadeSecrets(graph, resource);
+        if (isKnownStore(resource)) addCallsByMadeSecrets(graph, resource);
         if (resource.podLabels()) replaceProblemsByEdges(graph, resource);
     }
     graph.sort();

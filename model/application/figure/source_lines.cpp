@@ -8,6 +8,32 @@
 
 namespace maqueta::application {
 
+bool listsLibraries(std::string_view path) {
+    return path.ends_with(".csproj") ||
+           base::isListed(path.substr(path.rfind('/') + 1),
+                          "build.gradle build.gradle.kts Cargo.toml composer.json Gemfile go.mod "
+                          "package.json Pipfile pom.xml pyproject.toml requirements.txt");
+}
+
+bool isProgramCode(std::string_view path) {
+    const bool hasEnding = base::isListed(path.substr(path.rfind('.') + 1),
+                                          "cs ex exs go java js kt php prisma py rb rs scala ts");
+    return (hasEnding || path.contains("/main/resources/") || path.contains("/appsettings.")) &&
+           !path.contains("/scripts/") && !path.contains("/tools/");
+}
+
+bool isOfLibrary(std::string_view path) {
+    const std::string folders = base::lowerCase(base::cut(path, '/').second);
+    return std::ranges::any_of(base::wordsOf(folders, "/.-_"), [](std::string_view word) {
+        return base::isListed(word,
+                              "common commons core infrastructure lib libs packages pkg shared");
+    });
+}
+
+bool isServedToBrowsers(std::string_view path) {
+    return path.contains("/public/") || path.contains("/static/") || path.contains("/wwwroot/");
+}
+
 bool isHostLetter(char c) {
     return base::isLetter(c) || base::isDigit(c) || c == '-' || c == '.' || c == '_';
 }
@@ -50,6 +76,20 @@ bool hasWord(std::string_view line, std::string_view word) {
     for (std::size_t at = line.find(word); at != line.npos; at = line.find(word, at + 1))
         if (!isInName(at - 1) && !isInName(at + word.size())) return true;
     return false;
+}
+
+std::vector<std::string_view> variablesIn(std::string_view line) {
+    constexpr std::string_view letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
+    std::vector<std::string_view> names;
+    if (!line.contains('_')) return names;
+
+    for (std::size_t at = line.find_first_of(letters); at != line.npos;) {
+        const std::size_t end = line.find_first_not_of(letters, at);
+        if (const std::string_view word = line.substr(at, end - at); word.contains('_'))
+            names.push_back(word);
+        at = line.find_first_of(letters, end);
+    }
+    return names;
 }
 
 std::int32_t portAtStartOf(std::string_view text) {

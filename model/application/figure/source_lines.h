@@ -1,4 +1,4 @@
-// Reads single lines of sources and settings, in whatever language they are written.
+// Reads the names and single lines of sources and settings, in whatever language they are written.
 #pragma once
 
 #include <cstdint>
@@ -6,6 +6,12 @@
 #include <string_view>
 
 namespace maqueta::application {
+
+// Each takes the path of a file.
+bool listsLibraries(std::string_view path);
+bool isProgramCode(std::string_view path);
+bool isOfLibrary(std::string_view path); // One that the programs of the repository share.
+bool isServedToBrowsers(std::string_view path);
 
 bool isHostLetter(char c);
 bool isCommentLine(std::string_view line);
@@ -19,6 +25,8 @@ bool isGivenAsHost(std::string_view before, std::string_view after);
 // Samples have such names, and the others mean the computer of a developer.
 bool isPlaceholderHost(std::string_view host);
 
+// Returns the words in capitals that have an underscore, such as DB_URL.
+std::vector<std::string_view> variablesIn(std::string_view line);
 // Returns 80 of ":80/api", or 0.
 std::int32_t portAtStartOf(std::string_view text);
 // Returns the word behind the first such key of a YAML text.

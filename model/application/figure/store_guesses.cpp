@@ -78,6 +78,19 @@ std::vector<StoreVariable> storeVariablesOf(const Node& workload, const Graph& g
     return all;
 }
 
+// An address such as "jdbc:postgresql://$(DB_HOST)/shop" tells the product, if not the host.
+std::string_view databaseOf(const Node& workload) {
+    for (const api::Located& container : api::containersOf(*workload.manifest))
+        for (const api::Located& variable : container.all("env.value")) {
+            const std::string value = variable.text();
+            const std::size_t scheme = value.find("://");
+            const std::string_view product =
+                scheme == value.npos ? "" : productIn(value.substr(0, scheme));
+            if (isDatabase(product)) return product;
+        }
+    return {};
+}
+
 } // namespace
 
 bool namesStore(std::string_view key) {
@@ -113,8 +126,9 @@ StoreGuesser::StoreGuesser(const Graph& graph) : graph_(graph) {
             others_[problem.object].insert(productIn(problem.target.name));
 }
 
-std::optional<FoundCall> StoreGuesser::callBy(const ObjectId& workload, const std::string& key) {
-    const std::string_view product = productIn(key);
+std::optional<FoundCall> StoreGuesser::callBy(const ObjectId& workload, const std::string& key,
+                                              std::string_view likelyProduct) {
+    const std::string_view product = productIn(key).empty() ? likelyProduct : productIn(key);
     if (callsSuch(workload, product)) return {};
 
     const std::vector<const Node*> meant = storesFor(workload, product);
@@ -142,6 +156,11 @@ std::vector<const Node*> StoreGuesser::storesFor(const ObjectId& workload,
             shared.push_back(store);
     }
     return own.empty() ? shared : own;
+}
+
+bool StoreGuesser::has(std::string_view product) const {
+    return std::ranges::any_of(stores_,
+                               [&](const Node* store) { return productOf(*store) == product; });
 }
 
 // A Service without pods may be any server.
@@ -172,7 +191,7 @@ std::vector<FoundCall> callsOfStoreVariables(const Graph& graph) {
         if (!node.as<Workload>() || isKnownStore(node) || isMonitor(node)) continue;
 
         for (const StoreVariable& variable : storeVariablesOf(node, graph, users))
-            if (const auto call = guesser.callBy(node.id, variable.key)) {
+            if (const auto call = guesser.callBy(node.id, variable.key, databaseOf(node))) {
                 found.emplace_back(*call, variable);
                 secretsOfKey[variable.key].insert(variable.secret);
             }

@@ -16,11 +16,13 @@ public:
 
     // Returns nothing if the workload is known or guessed to call such a server. The call leads to
     // the only one of that sort, or else outside the cluster if there is none.
-    std::optional<FoundCall> callBy(const ObjectId& workload, const std::string& key);
+    std::optional<FoundCall> callBy(const ObjectId& workload, const std::string& key,
+                                    std::string_view likelyProduct = {});
 
     // Returns those of a product that the workload may use. A store that is named after a workload
     // is that one's own. An empty product is any database.
     std::vector<const Node*> storesFor(const ObjectId& workload, std::string_view product) const;
+    bool has(std::string_view product) const; // Whoever may own that store.
     bool callsSuch(const ObjectId& caller, std::string_view product);
 
 private:

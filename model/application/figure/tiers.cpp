@@ -20,20 +20,22 @@ constexpr RoleRow roleTable[] = {
      "azure-sql-edge cassandra chroma clickhouse clickhouse-server cockroach couchbase couchdb "
      "dynamodb-local elasticsearch etcd influxdb mariadb mariadb-galera memcached minio mongo "
      "mongodb mssql/server mssql-server-linux mysql mysql-server neo4j opensearch percona pgvector "
-     "postgis postgres postgresql qdrant redis redis-cluster redis-stack redis-stack-server solr "
+     "postgis postgres postgresql qdrant redis redis-cluster redis-stack redis-stack-server "
+     "rustfs solr "
      "timescaledb valkey weaviate zookeeper cp-zookeeper",
      "bolt mariadb mongodb mysql neo4j postgres postgresql redis rediss sqlserver",
      "1433 1521 2181 2379 3306 5432 5984 6379 7687 9042 11211 26257 27017"},
     {Role::Queue,
-     "activemq activemq-artemis activemq-classic cp-kafka eclipse-mosquitto emqx kafka mosquitto "
+     "activemq activemq-artemis activemq-classic cp-kafka eclipse-mosquitto elasticmq "
+     "elasticmq-native emqx kafka mosquitto "
      "nats nats-streaming pulsar rabbitmq redpanda",
      "amqp amqps kafka mqtt nats pulsar sb", "1883 4222 5671 5672 6650 9092 61616"},
     {Role::Monitor,
-     "alertmanager alloy filebeat fluent-bit fluentd grafana jaeger jaegertracing/all-in-one "
-     "kibana "
-     "kube-state-metrics logstash loki node-exporter opentelemetry-collector "
-     "opentelemetry-collector-contrib "
-     "opentelemetry-collector-k8s otel prometheus promtail seq tempo zipkin zipkin-slim",
+     "adminer akhq alertmanager alloy cadvisor exporter filebeat fluent-bit fluentd grafana jaeger "
+     "jaegertracing/all-in-one kafdrop kafka-ui kibana kube-state-metrics logstash loki "
+     "mongo-express opentelemetry-collector opentelemetry-collector-contrib "
+     "opentelemetry-collector-k8s otel pgadmin4 phpmyadmin prometheus promtail redis-commander "
+     "redisinsight seq tempo zipkin zipkin-slim",
      "", "4317 9411 16686"},
     {Role::FrontEnd,
      "caddy envoy haproxy httpd kong nginx nginx-unprivileged traefik varnish wordpress"}};
@@ -51,12 +53,13 @@ constexpr std::string_view productWords[] = {"elasticsearch elastic opensearch",
                                              "zookeeper"};
 
 // The first word of each is a product, and the others are its client libraries of other names.
-constexpr std::string_view libraryWords[] = {"kafka aiokafka kafkajs rdkafka sarama",
-                                             "mongodb mongoengine mongoose motor pymongo",
-                                             "mysql mysql2 mysqlclient mysqlconnector pymysql",
-                                             "postgres asyncpg npgsql pgx pq psycopg psycopg2",
-                                             "rabbitmq amqp091 amqplib lapin pika",
-                                             "redis aioredis ioredis jedis stackexchangeredis"};
+constexpr std::string_view libraryWords[] = {
+    "kafka aiokafka kafkajs karafka rdkafka sarama",
+    "mongodb mongoengine mongoose motor pymongo",
+    "mysql mysql2 mysqlclient mysqlconnector pymysql",
+    "postgres asyncpg npgsql pgx pq psycopg psycopg2",
+    "rabbitmq amqp091 amqplib bunny lapin pika",
+    "redis aioredis bull bullmq ioredis jedis redisson sidekiq stackexchangeredis"};
 
 template <class Words>
 std::optional<Role> roleBy(std::string_view RoleRow::*column, const Words& words) {
@@ -74,6 +77,10 @@ Role roleOfWorkload(const Workload& workload) {
     for (const std::int32_t port : workload.mainPorts) ports.push_back(std::to_string(port));
 
     if (const auto role = roleBy(&RoleRow::images, images)) return *role;
+
+    // People build a monitor's settings into an image of their own, such as "shop-grafana".
+    const std::array lastWord{images.front().substr(images.front().find_last_of("-_") + 1)};
+    if (roleBy(&RoleRow::images, lastWord) == Role::Monitor) return Role::Monitor;
     if (const auto role = roleBy(&RoleRow::schemes, workload.schemes)) return *role;
     return roleBy(&RoleRow::ports, ports).value_or(Role::Workload);
 }

@@ -13,12 +13,21 @@ std::string lettersOfName(std::string_view name) {
     return letters;
 }
 
+// Workloads with such an image get their programs from elsewhere.
+bool hasReadyMadeImage(const Node& workload) {
+    return isKnownStore(workload) || isMonitor(workload) || tierOf(workload) == Tier::FrontEnd ||
+           base::isListed(imageNameOf(*workload.as<Workload>()),
+                          "alpine busybox curl debian golang image kubectl node openjdk php "
+                          "python ruby ubuntu unknown");
+}
+
 } // namespace
 
 std::string stemOfName(std::string_view name) {
     std::string stem = lettersOfName(name);
-    for (const std::string_view end : {"v1", "deployment", "deploy", "depl", "app", "microservice",
-                                       "service", "svc", "srv", "server", "api", "s"})
+    for (const std::string_view end :
+         {"dev", "prod", "v1", "deployment", "deploy", "depl", "app", "microservice", "service",
+          "svc", "srv", "server", "api", "s"})
         if (stem.size() > end.size() + 1 && stem.ends_with(end))
             stem.erase(stem.size() - end.size());
     return stem;
@@ -31,6 +40,18 @@ std::string stemOfStore(std::string_view name) {
             !base::isListed(word, "cache database set sql stateful statefulset"))
             rest += word.substr(0, word.size() - (word.ends_with("db") ? 2 : 0));
     return stemOfName(rest);
+}
+
+bool runsInBrowser(const Node& workload) {
+    const auto saysSo = [](std::string_view name) {
+        return std::ranges::any_of(base::wordsOf(name, "-"), [](std::string_view word) {
+            return base::isListed(word, "client front frontend ui");
+        });
+    };
+    return saysSo(workload.id.name) ||
+           (workload.podLabels() &&
+            std::ranges::any_of(*workload.podLabels(),
+                                [&](const auto& label) { return saysSo(label.second); }));
 }
 
 WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {
@@ -52,6 +73,28 @@ WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {
         if (edge.type == EdgeType::Selects && hasName(*graph.find(edge.to)))
             add(edge.from.name, edge.to);
     addShortNames(workloads);
+    addPrograms(workloads);
+}
+
+void WorkloadNames::addPrograms(const std::vector<const Node*>& workloads) {
+    std::map<std::string, ObjectId> servers;
+    for (const Node* node : workloads) {
+        if (hasReadyMadeImage(*node)) continue;
+
+        const std::string& image = images_[node->id] = node->as<Workload>()->mainImage;
+        programs_[image].push_back(node->id);
+        if (!node->id.kind.ends_with("Job") && !runsInBrowser(*node))
+            servers.emplace(image, node->id);
+    }
+    if (servers.size() == 1) onlyProgram_ = servers.begin()->second;
+}
+
+std::vector<ObjectId> WorkloadNames::twinsOf(const ObjectId& workload) const {
+    if (!images_.contains(workload)) return {};
+
+    std::vector<ObjectId> twins = programs_.at(images_.at(workload));
+    std::erase(twins, workload);
+    return twins;
 }
 
 void WorkloadNames::add(std::string_view name, const ObjectId& workload, std::size_t firstTable) {
@@ -72,11 +115,22 @@ void WorkloadNames::addShortNames(const std::vector<const Node*>& workloads) {
 }
 
 ObjectId WorkloadNames::named(std::string_view name) const {
+    return lookUp(name, false);
+}
+
+ObjectId WorkloadNames::lookUp(std::string_view name, bool takesTwins) const {
     const std::array keys{lettersOfName(name), stemOfName(name)};
     for (std::size_t i = 0; i < tables_.size(); ++i) {
         const auto found = tables_.at(i).find(keys.at(i % 2));
-        if (found != tables_.at(i).end() && found->second.size() == 1 && !found->first.empty())
-            return *found->second.begin();
+        if (found == tables_.at(i).end() || found->first.empty()) continue;
+
+        // A Job is the least typical of those that run one image.
+        std::set<ObjectId> others = found->second;
+        const ObjectId first = *std::ranges::min_element(
+            others, {}, [](const ObjectId& each) { return each.kind.ends_with("Job"); });
+        if (takesTwins)
+            for (const ObjectId& twin : twinsOf(first)) others.erase(twin);
+        if (others.size() == 1) return first;
     }
     return {};
 }
@@ -112,7 +166,11 @@ ObjectId WorkloadNames::ownerOf(std::string_view path) const {
             names.push_back(rest);
         }
     for (const std::string_view name : names)
-        if (ObjectId owner = named(name); !owner.empty()) return owner;
+        if (ObjectId owner = lookUp(name, true); !owner.empty()) {
+            // The file "outbox_worker.py" of a program is that of the workload "outbox-worker".
+            const ObjectId ofFile = named(names[folders]);
+            return base::isAmong(ofFile, twinsOf(owner)) ? ofFile : owner;
+        }
     for (std::size_t i = 0; i < std::min<std::size_t>(folders, 2); ++i)
         if (ObjectId owner = resembling(names[i]); !owner.empty()) return owner;
 

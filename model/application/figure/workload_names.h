@@ -12,6 +12,9 @@ std::string stemOfName(std::string_view name);
 // "orders-db", "ordersdb" and "mysql-orders" give "order", and "postgres" gives nothing.
 std::string stemOfStore(std::string_view name);
 
+// It goes by names and labels such as "frontend".
+bool runsInBrowser(const Node& workload);
+
 class WorkloadNames {
 public:
     // A folder called "redis" or "db" holds the code of a client, so folders are not of stores.
@@ -24,14 +27,24 @@ public:
     // `path` has slashes, and begins with the name of the folder that is searched.
     ObjectId ownerOf(std::string_view path) const;
 
+    // Returns the workloads that run the same image as this one, and so have the same sources.
+    std::vector<ObjectId> twinsOf(const ObjectId& workload) const;
+    // Returns a workload of the application's only server program, or nothing if there are more.
+    ObjectId onlyProgram() const { return onlyProgram_; }
+
 private:
     void add(std::string_view name, const ObjectId& workload, std::size_t firstTable = 0);
     void addShortNames(const std::vector<const Node*>& workloads);
+    void addPrograms(const std::vector<const Node*>& workloads);
+    ObjectId lookUp(std::string_view name, bool takesTwins) const;
     ObjectId resembling(std::string_view folder) const;
 
     // By the letters of a name, and by its stem. The last two have the names without a prefix that
     // most share, as a figure shows them.
     std::array<std::map<std::string, std::set<ObjectId>>, 4> tables_;
+    std::map<ObjectId, std::string> images_;                // Of those that have own sources.
+    std::map<std::string, std::vector<ObjectId>> programs_; // By image.
+    ObjectId onlyProgram_;
 };
 
 } // namespace maqueta::application

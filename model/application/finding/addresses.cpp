@@ -75,7 +75,8 @@ Hint hintOf(std::string_view key) {
         return Hint::NoServer;
     // PGHOST is one word.
     const bool server = isAmong(words.back(), serverWords) || isAmong(lower, serverWords) ||
-                        words.back().ends_with("host") || lower == "data source";
+                        (words.back().ends_with("host") && words.back() != "vhost") ||
+                        lower == "data source";
     const bool hasHostWord =
         !isAmong(words.back(), partWords) &&
         std::ranges::any_of(words, [](const auto& word) { return isAmong(word, hostWords); });
@@ -284,6 +285,7 @@ bool namesServer(std::string_view key) {
 bool isForBrowsers(std::string_view key) {
     const std::vector<std::string> words = wordsOfKey(key);
     if (words.empty() || !base::isListed(words.back(), "origin uri url")) return false;
+    if (isAmong("service", words) || isAmong("svc", words)) return false;
 
     return base::isListed(words.front(), "client frontend website") ||
            std::ranges::any_of(words, [](const std::string& word) {

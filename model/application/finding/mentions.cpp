@@ -77,18 +77,18 @@ constexpr std::string_view hostVariableEnds[] = {"HOST", "HOSTNAME", "HOST_NAME"
                                                  "ADDR", "ADDRESS",  "SERVER"};
 // These values are switches, blanks to fill in, or names of the machine itself.
 constexpr std::string_view valuesOfNoHost[] = {
-    "all",      "any",           "auto",         "changeme", "default",
-    "disabled", "empty",         "enabled",      "false",    "local",
-    "loopback", "ip6-localhost", "ip6-loopback", "nil",      "no",
-    "none",     "null",          "off",          "on",       "placeholder",
-    "todo",     "true",          "undefined",    "unset",    "yes"};
+    "all",          "any",         "auto",  "changeme", "default",   "disabled",
+    "empty",        "enabled",     "false", "local",    "loopback",  "ip6-localhost",
+    "ip6-loopback", "nil",         "no",    "none",     "null",      "off",
+    "on",           "placeholder", "todo",  "true",     "undefined", "unknown",
+    "unset",        "yes"};
 
 // DB_HOST=mysq can only mean a Service, even when no port stands beside it.
 bool holdsOnlyHost(const std::string& name, const std::string& value, const Address& address) {
     const std::size_t bar = name.rfind('_');
     return bar != std::string::npos && value == address.host && !base::contains(value, '.') &&
            (base::isAmong(std::string_view(name).substr(bar + 1), hostVariableEnds) ||
-            namesStore(name)) &&
+            (namesStore(name) && !name.ends_with("BACKEND"))) &&
            !base::isAmong(std::string_view(value), valuesOfNoHost);
 }
 

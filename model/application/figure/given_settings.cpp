@@ -1,0 +1,69 @@
+#include "application/figure/given_settings.h"
+
+#include "api/view/manifests.h"
+#include "api/view/references.h"
+#include "application/figure/other_kinds.h"
+#include "application/figure/tiers.h"
+#include "base/strings.h"
+
+namespace maqueta::application {
+
+GivenSettings::GivenSettings(const Graph& graph) {
+    for (const Node& node : graph.nodes) {
+        if (!node.as<Workload>() || !node.manifest || isKnownStore(node)) continue;
+
+        noteMissingKeys(node, graph);
+        noteValues(node, graph);
+    }
+}
+
+void GivenSettings::noteMissingKeys(const Node& workload, const Graph& graph) {
+    for (const api::Reference& reference : api::referencesOf(*workload.manifest)) {
+        if (reference.isSecretInEnvironment() && reference.keys.empty())
+            takeWholeSecrets_.insert(workload.id);
+
+        const Node* source =
+            graph.find({reference.target.kind, reference.target.ns, reference.target.name});
+        if (source && source->manifest) continue;
+
+        for (const api::Located& key : reference.keys)
+            missingKeys_.emplace(key.text(), workload.id);
+    }
+}
+
+void GivenSettings::noteValues(const Node& workload, const Graph& graph) {
+    const auto note = [&](const std::string& key, const std::string& value) {
+        if (!value.empty() && value.find_first_of("$<{") == value.npos)
+            values_[{workload.id, key}] = base::lowerCase(value);
+    };
+
+    for (const api::Located& container : api::containersOf(*workload.manifest))
+        for (const api::Located& variable : container.all("env"))
+            note(variable.text("name"), variable.text("value"));
+
+    for (const api::Reference& reference : api::referencesOf(*workload.manifest)) {
+        const Node* map = graph.find(reference.target);
+        if (reference.target.kind != "ConfigMap" || !map || !map->manifest) continue;
+
+        for (const auto& [key, value] : labelsAt(api::Located{*map->manifest}.at("data")))
+            if (reference.use == api::Reference::Use::Files)
+                files_.emplace(workload.id, key);
+            else if (reference.keys.empty())
+                note(key, value);
+    }
+}
+
+const std::string* GivenSettings::valueOf(const ObjectId& workload, const std::string& key) const {
+    const auto found = values_.find({workload, key});
+    return found == values_.end() ? nullptr : &found->second;
+}
+
+bool GivenSettings::hasFile(const ObjectId& workload, const std::string& name) const {
+    return files_.contains({workload, name});
+}
+
+bool GivenSettings::takesWholeSecret(const ObjectId& workload) const {
+    return takeWholeSecrets_.contains(workload);
+}
+
+} // namespace maqueta::application

@@ -1,0 +1,31 @@
+// What the manifests give each workload, and what they keep from a reader. A search believes a file
+// only where the manifests are silent.
+#pragma once
+
+#include "application/graph.h"
+
+namespace maqueta::application {
+
+class GivenSettings {
+public:
+    explicit GivenSettings(const Graph& graph);
+
+    // Returns it in lower case, or null. A value with a blank to fill in is none.
+    const std::string* valueOf(const ObjectId& workload, const std::string& key) const;
+    bool hasFile(const ObjectId& workload, const std::string& name) const;
+    // Its manifest then does not name its variables.
+    bool takesWholeSecret(const ObjectId& workload) const;
+    // Workloads by the keys that they take from a ConfigMap or a Secret that is not there.
+    const std::multimap<std::string, ObjectId>& missingKeys() const { return missingKeys_; }
+
+private:
+    void noteMissingKeys(const Node& workload, const Graph& graph);
+    void noteValues(const Node& workload, const Graph& graph);
+
+    std::map<std::pair<ObjectId, std::string>, std::string> values_;
+    std::set<std::pair<ObjectId, std::string>> files_;
+    std::set<ObjectId> takeWholeSecrets_;
+    std::multimap<std::string, ObjectId> missingKeys_;
+};
+
+} // namespace maqueta::application
