@@ -168,6 +168,14 @@ base::Status returnIfNeeded(history::History& history, const std::string& machin
     return history.act(cluster::PowerOn{machine});
 }
 
+// What is down already would seem to be the fault of the lost machine.
+void leaveOutStateOf(const std::set<story::WorkloadId>& lacking, views::FigureOptions& figure) {
+    for (const story::WorkloadId& id : lacking)
+        if (figure.stateless.insert({id.kind, id.ns, id.name}).second)
+            print(stderr, "%s %s lacks pods before the loss, so it is drawn without state.\n",
+                  id.kind.c_str(), id.name.c_str());
+}
+
 base::Status loseMachine(ExportRun& run, ExportWish& wish) {
     constexpr sim::Duration untilReplaced = sim::minutes(8); // Pods are evicted after six.
 
@@ -182,6 +190,7 @@ base::Status loseMachine(ExportRun& run, ExportWish& wish) {
     run.history.advance(run.history.now() + sim::seconds(5));
     const sim::Time loss = run.history.now();
     const std::set<story::WorkloadId> lacking = lackingPodsIn(run.history);
+    if (views::FigureOptions* figure = wish.applicationFigure()) leaveOutStateOf(lacking, *figure);
     if (base::Status lost = run.history.act(cluster::PowerOff{name}); !lost) return lost;
 
     const sim::Time later = loss + sim::minutes(1);

@@ -3,6 +3,7 @@
 #include "api/view/manifests.h"
 #include "application/figure/side_file.h"
 #include "base/strings.h"
+#include "diagram/figure/entry_hosts.h"
 
 #include <span>
 
@@ -12,14 +13,6 @@ namespace {
 using application::EdgeType;
 using application::ObjectId;
 using Role = FigurePart::Role;
-
-// "/log" of the regular expression "/log/(.*)".
-std::string beginningOf(std::string path) {
-    if (const std::size_t group = path.find('('); group != std::string::npos)
-        path.erase(group > 1 && path[group - 1] == '/' ? group - 1 : group);
-    if (path.ends_with("/?")) path.erase(std::max<std::size_t>(path.size() - 2, 1));
-    return path;
-}
 
 // A cloud puts an account and a region into the middle of a host's name.
 std::string shortHostOf(const std::string& host) {
@@ -120,6 +113,9 @@ private:
 
     bool getsBox(const Plan& plan) const {
         const application::Node& node = *plan.main;
+        // What scales or protects nothing is no part of the application. The foot names its fault.
+        if (node.as<application::Autoscaler>() || node.as<application::Budget>())
+            return hasCertainProblem(plan) && (!hasPods_ || isSaved(node.id));
         if (node.podLabels() || isAsked(node.id) || hasCertainProblem(plan)) return true;
         if (isChosen(node.id) || node.labels.contains(application::missingChartLabel)) return true;
         if (node.as<application::Service>()) return !plan.problems.empty() && hasPodsIn(node.id.ns);
@@ -140,8 +136,8 @@ private:
         if (isOpenService(node)) {
             const bool leadsNowhere =
                 survey_.from(node.id, EdgeType::Selects).empty() && !isAsked(node.id);
-            if (!leadsNowhere || !hasPodsIn(node.id.ns) || hasCertainProblem(plan) ||
-                hasSavedEntry(node))
+            const bool isMistake = hasCertainProblem(plan) && hasPodsIn(node.id.ns);
+            if (!leadsNowhere || !hasPods_ || isMistake || hasSavedEntry(node))
                 addDoor(node, plan.group);
             return;
         }
@@ -211,9 +207,13 @@ private:
         home_[plan.key] = *apiServer_;
     }
 
-    bool hasSavedEntry(const application::Node& node) const {
+    bool isSaved(const ObjectId& id) const {
         const auto& side = survey_.options().sideFile;
-        return side && side->layout.boxes.contains(application::entryIdOf(node.id).text());
+        return side && side->layout.boxes.contains(id.text());
+    }
+
+    bool hasSavedEntry(const application::Node& node) const {
+        return isSaved(application::entryIdOf(node.id));
     }
 
     // Some applications open every Service to the outside. Then only those get a box for it that
@@ -221,11 +221,25 @@ private:
     bool isSpareEntry(const application::Node& service, const Plan& plan) const {
         const bool isStore = application::isKnownStore(*plan.main);
         if (isStore && service.as<application::Service>()->type == "NodePort") return true;
-        if (!hasManyEntries_ || hasSavedEntry(service)) return false;
+        if (hasSavedEntry(service)) return false;
+        if (isStore || application::isMonitor(*plan.main)) return hasManyEntries_ || hasOwnEntry_;
 
-        return isStore || application::isMonitor(*plan.main) ||
-               std::ranges::any_of(plan.signs,
-                                   [&](const auto* each) { return isOnWayIn(each->id); });
+        return hasManyEntries_ && std::ranges::any_of(plan.signs, [&](const auto* each) {
+                   return isOnWayIn(each->id);
+               });
+    }
+
+    // Whether visitors can reach a program of the application, and not only its stores and tools.
+    bool findsOwnEntry() const {
+        return std::ranges::any_of(graph_.edges, [&](const application::Edge& edge) {
+            if (edge.type != EdgeType::Selects) return false;
+
+            const application::Node& workload = *graph_.find(edge.to);
+            const bool isOpen = isOpenService(*graph_.find(edge.from)) ||
+                                !survey_.to(edge.from, EdgeType::Routes).empty();
+            return isOpen && !application::isKnownStore(workload) &&
+                   !application::isMonitor(workload);
+        });
     }
 
     // Visitors do not come through a load generator or a monitor.
@@ -246,7 +260,9 @@ private:
             home_[service->id.text()] = own;
             if (!isOpenService(*service)) continue;
             if (isSpareEntry(*service, plan)) {
-                out_.parts[own].facts.push_back(service->as<application::Service>()->type);
+                const std::string& type = service->as<application::Service>()->type;
+                if (!base::isAmong(type, out_.parts[own].facts))
+                    out_.parts[own].facts.push_back(type);
                 continue;
             }
             std::erase(out_.parts[own].services, service);
@@ -319,60 +335,37 @@ private:
                    part.role == Role::Entry && part.group == plan.group &&
                    (joinsIngresses_ || part.node->as<application::Router>()->hosts == router.hosts);
         });
+        const bool anyHost = router.hosts.empty() || router.hosts.front() == "*";
         if (same == out_.parts.end()) {
-            const bool anyHost = router.hosts.empty() || router.hosts.front() == "*";
             add({.key = plan.key,
                  .role = Role::Entry,
                  .node = &node,
                  .group = plan.group,
                  .name = node.id.kind,
-                 .facts = {anyHost ? node.id.name
-                                   : firstAndCount(router.hosts.front(), router.hosts.size())}});
+                 .facts = {node.id.name}});
             same = std::prev(out_.parts.end());
         } else {
             same->services.push_back(&node);
             if (router.hosts.empty())
                 same->facts = {survey_.say({MAQUETA_TEXT("Board", "every host")})};
-            else if (joinsIngresses_)
-                same->facts = {hostsText(*same)};
             home_[plan.key] = std::size_t(same - out_.parts.begin());
         }
+
+        if (!anyHost) same->facts = {hostsBeside(node).textOfBox()};
         if (node.id.kind == "Ingress") same->ports.insert(router.tls ? 443 : 80);
         for (const application::RouterLine& listener : router.lines)
             if (node.id.kind == "Gateway") same->ports.insert(listener.port);
     }
 
-    // Returns ".shop.example" if the hosts of joined Ingresses differ only before that.
-    std::string sharedDomain() const {
-        std::set<std::string> domains;
-        for (const application::Node& node : graph_.nodes)
-            if (node.id.kind == "Ingress" && node.as<application::Router>())
-                for (const std::string& host : node.as<application::Router>()->hosts)
-                    domains.insert(host.substr(std::min(host.find('.'), host.size())));
-        return joinsIngresses_ && domains.size() == 1 ? *domains.begin() : "";
-    }
-
-    std::string hostAndPathOf(const application::Router& router,
-                              const application::RouterLine& line) const {
-        const std::string path = beginningOf(line.path);
-        const bool goesWithoutSaying = !domain_.empty() && line.host == line.service + domain_;
-        if (goesWithoutSaying) return path == "/" ? "" : path;
-
-        return (router.hosts.size() > 1 || joinsIngresses_ ? line.host : "") + path;
-    }
-
-    // Returns "hosts in shop.example" or "shop.example +7". A star would claim a wildcard host.
-    std::string hostsText(const FigurePart& entry) const {
-        if (!domain_.empty())
-            return survey_.say(
-                {MAQUETA_TEXT("Board", "hosts in {domain}"), {{"domain", domain_.substr(1)}}});
-
+    // Returns those of all the routers that share the box of this one.
+    EntryHosts hostsBeside(const application::Node& router) const {
+        const FigurePart& entry = out_.parts[home_.at(router.id.text())];
         const std::vector<std::string>& first = entry.node->as<application::Router>()->hosts;
         std::set<std::string> hosts(first.begin(), first.end());
         for (const application::Node* other : entry.services)
             for (const std::string& host : other->as<application::Router>()->hosts)
                 hosts.insert(host);
-        return firstAndCount(*hosts.begin(), hosts.size());
+        return {std::move(hosts), survey_};
     }
 
     void addMissing(const Plan& plan) {
@@ -409,9 +402,10 @@ private:
 
         const auto* router = graph_.find(from)->as<application::Router>();
         if (!router) return;
+
+        const EntryHosts hosts = hostsBeside(*graph_.find(from));
         for (const application::RouterLine& line : router->lines) {
-            std::string path =
-                hostAndPathOf(*router, line) + (line.when.empty() ? "" : ' ' + line.when);
+            std::string path = hosts.textOfLine(line) + (line.when.empty() ? "" : ' ' + line.when);
             if (line.percent) path += ' ' + std::to_string(*line.percent) + " %";
             if (application::serviceOf(line) == service && !path.empty() &&
                 !base::isAmong(path, call.paths))
@@ -512,8 +506,8 @@ private:
     const application::Graph& graph_;
     const bool hasPods_ = std::ranges::any_of(graph_.nodes, &application::Node::podLabels);
     const bool hasManyEntries_ = std::ranges::count_if(graph_.nodes, isOpenService) > mostEntries;
+    const bool hasOwnEntry_ = findsOwnEntry();
     const bool joinsIngresses_ = hasTooManyIngresses();
-    const std::string domain_ = sharedDomain();
     std::map<std::string, std::size_t> home_; // The part of each key, and of each id's text.
     std::optional<std::size_t> apiServer_;    // Index of its part.
     FigureParts out_;

@@ -127,8 +127,7 @@ QStringList podTroubles(const Frame& frame) {
     std::set<application::ObjectId> told;
     for (const application::Problem& problem : graph.problems)
         if ((problem.certain || frame.options().detail == application::Detail::Full) &&
-            (problem.kind == application::Problem::Kind::Data ||
-             problem.kind == application::Problem::Kind::Claim))
+            problem.stopsPods())
             told.insert(problem.object);
     QStringList lines;
     std::map<QString, qsizetype> lineOf; // Workloads with the same reason share a line.
