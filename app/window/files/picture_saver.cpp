@@ -93,16 +93,18 @@ public:
         if (cancelled_) return false;
         if (since_.elapsed() < betweenLooks) return true;
         since_.restart();
-        // Above the least it handles events, too.
+        // The box handles events only once it is shown. Until then, clicks have to wait.
+        if (!box_.isVisible()) QCoreApplication::processEvents(QEventLoop::ExcludeUserInputEvents);
         box_.setValue(std::clamp(int(part * steps), 1, steps - 1));
-        return !box_.wasCanceled();
+        cancelled_ = box_.wasCanceled();
+        return !cancelled_;
     }
 
 private:
     Jobs& jobs_;
     QProgressDialog box_;
     QElapsedTimer since_;
-    bool cancelled_ = false; // A board is missing.
+    bool cancelled_ = false;
 };
 
 // Returns the player for the film of the document that the picture is of.
@@ -365,13 +367,18 @@ void PictureSaver::putOnClipboard(const views::Frame& frame, views::PictureOptio
     ExportProgress progress(tr("Arranging the diagram…"), jobs_, workspace_.window);
     progress.layOutFor(options);
     views::fixLiveFigure(frame, options, views::PictureFormat::Png);
-    views::Sheets sheets(frame, options);
+    views::Sheets sheets(frame, options, std::ref(progress));
+
+    const auto ofHalf = [&](int half) {
+        return [&progress, half](double part) { return progress((half + part) / 2); };
+    };
+    const QImage image = sheets.image(options.pixelRatio, ofHalf(0));
+    const QByteArray svg = sheets.svg(ofHalf(1));
     if (progress.wasCancelled()) return;
 
     auto* picture = new QMimeData;
-    if (const QImage image = sheets.image(options.pixelRatio); !image.isNull())
-        picture->setImageData(image);
-    picture->setData(QStringLiteral("image/svg+xml"), sheets.svg({}));
+    if (!image.isNull()) picture->setImageData(image);
+    picture->setData(QStringLiteral("image/svg+xml"), svg);
     QApplication::clipboard()->setMimeData(picture);
     notify(tr("The picture is on the clipboard"));
 }
