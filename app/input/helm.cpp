@@ -127,6 +127,14 @@ std::vector<std::string> helmTemplate(const InputOptions& options) {
     return words;
 }
 
+bool needsRelease(std::string_view rendered, const std::string& name) {
+    const RE2 address("(//|@|[= \"])" + RE2::QuoteMeta(name) +
+                      R"(-[a-z0-9-]+(:\d\d|\.[a-z0-9-]+\.svc))");
+    return rendered.contains("\n  name: release-name\n") ||
+           (rendered.contains("\n  name: release-name-") &&
+            RE2::PartialMatch({rendered.data(), rendered.size()}, address));
+}
+
 std::vector<std::string> apiVersionsOfCrds(std::string_view rendered) {
     constexpr std::string_view mark = "---\n# Source: ";
     std::vector<std::string> versions;

@@ -17,6 +17,10 @@ std::string chartName(const std::filesystem::path& path);
 // Renders as `helm install` would for the model's cluster. The chart has to follow.
 std::vector<std::string> helmTemplate(const InputOptions& options);
 
+// Whether a chart that was rendered as "release-name" only works with a release of this name. Its
+// workload is then called just so, or its addresses begin with the name.
+bool needsRelease(std::string_view rendered, const std::string& name);
+
 // `helm install` applies a chart's folder crds/ first, so its templates see those versions.
 std::vector<std::string> apiVersionsOfCrds(std::string_view rendered);
 bool hasRemovedVersion(std::string_view rendered);

@@ -163,11 +163,10 @@ base::Result<std::string> renderForDrawing(const fs::path& chart, const InputOpt
     const auto keep = [&](const std::string& piece) { said += piece; };
     auto text = renderWithStandIns(chart, chart, options, stop, keep, input);
 
-    // Such charts of one repository would all have one name, which their callers do not use.
-    const bool isNamedByRelease = text && text->contains("\n  name: release-name\n");
-    if (InputOptions named = options; isNamedByRelease && options.root != chart.string()) {
+    if (InputOptions named = options;
+        text && options.release.empty() && options.root != chart.string()) {
         named.release = chartName(chart);
-        if (options.release.empty() && api::dns1123LabelErrors(named.release).empty())
+        if (api::dns1123LabelErrors(named.release).empty() && needsRelease(*text, named.release))
             return renderForDrawing(chart, named, stop, hear, input);
     }
 

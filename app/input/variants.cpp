@@ -168,11 +168,17 @@ struct Candidate {
 
 void markFragment(Candidate& candidate, const std::vector<Candidate>& all) {
     std::set<std::string> ofVariants;
-    for (const Candidate& other : all)
-        if (&other != &candidate && candidate.isVariantOf(other))
+    bool hasLargerVariant = false;
+    for (const Candidate& other : all) {
+        if (&other == &candidate) continue;
+
+        if (candidate.isVariantOf(other))
             for (const auto& [id, selector] : other.services) ofVariants.insert(id.name);
+        hasLargerVariant |=
+            other.workloads.size() > candidate.workloads.size() && other.repeats(candidate);
+    }
     for (const auto& [id, selector] : candidate.services) ofVariants.erase(id.name);
-    if (ofVariants.empty()) return;
+    if (ofVariants.empty() && !hasLargerVariant) return;
 
     std::vector<manifest::ManifestObject> objects;
     for (const ManifestSource* source : candidate.sources)
@@ -182,8 +188,14 @@ void markFragment(Candidate& candidate, const std::vector<Candidate>& all) {
         return problem.kind == application::Problem::Kind::Service &&
                ofVariants.contains(problem.target.name);
     };
+    const auto routesNowhere = [&](const application::Problem& problem) {
+        return problem.kind == application::Problem::Kind::Service &&
+               graph->find(problem.object)->as<application::Router>();
+    };
     // One missing Service may be an option, such as a tracer.
-    candidate.isFragment = std::ranges::count_if(graph->problems, lacksIt) > 1;
+    candidate.isFragment =
+        std::ranges::count_if(graph->problems, lacksIt) > 1 ||
+        (hasLargerVariant && std::ranges::any_of(graph->problems, routesNowhere));
 }
 
 // What a folder would add to the figure.

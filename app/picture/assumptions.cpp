@@ -98,6 +98,29 @@ void addAttachableDisks(std::vector<manifest::ManifestObject>& objects) {
     objects.emplace(objects.begin())->json = std::move(disks);
 }
 
+// A claim that names its volume would wait for ever if that is missing, or if the claim got the
+// default class of a cluster that its authors do not have.
+void letNamedVolumesBind(std::vector<manifest::ManifestObject>& objects) {
+    std::map<std::string, std::string> classes; // By volume.
+    for (const manifest::ManifestObject& object : objects)
+        if (const api::ObjectId id = api::idOf(object.json); id.kind == "PersistentVolume")
+            classes[id.name] = api::Located{object.json}.text("spec.storageClassName");
+
+    for (manifest::ManifestObject& object : objects) {
+        const std::string volume = api::Located{object.json}.text("spec.volumeName");
+        if (volume.empty() || api::idOf(object.json).kind != "PersistentVolumeClaim") continue;
+
+        base::Json& spec = object.json["spec"];
+        if (classes.contains(volume)) {
+            spec["storageClassName"] = classes.at(volume);
+        } else {
+            spec.erase("volumeName");
+            spec.erase("storageClassName");
+        }
+        object.text.clear();
+    }
+}
+
 // An image that cannot be pulled is a mistake in the manifests, and stays one.
 std::set<std::string> failingImagesIn(const cluster::World& world) {
     const cluster::Picture picture = cluster::pictureOf(world);
@@ -121,6 +144,7 @@ std::set<std::string> failingImagesIn(const cluster::World& world) {
 } // namespace
 
 std::vector<std::string> assumeWhatIsLacking(HeadlessPlan& plan) {
+    letNamedVolumesBind(plan.toDraw);
 
     const std::string provisioner = provisionerFor(plan.toDraw);
     for (const auto& [id, keys] : needsOf(plan.toDraw))

@@ -98,7 +98,8 @@ std::optional<std::string> namespaceMeant(const application::Graph& graph) {
     return *names.begin();
 }
 
-// The namespaces and accounts that the objects need, and that neither they nor the cluster have.
+// The namespaces, accounts and classes that the objects need, and that neither they nor the cluster
+// have.
 std::set<ObjectId> lackingOf(const application::Graph& written, const store::Root& cluster) {
     std::set<ObjectId> present(written.leftOut.begin(), written.leftOut.end());
     for (const application::Node& node : written.nodes) present.insert(node.id);
@@ -106,23 +107,31 @@ std::set<ObjectId> lackingOf(const application::Graph& written, const store::Roo
     std::set<ObjectId> needed;
     for (const ObjectId& id : present)
         if (!id.ns.empty()) needed.insert({.kind = "Namespace", .name = id.ns});
-    for (const application::Node& node : written.nodes)
-        if (node.as<application::Workload>())
-            needed.insert({"ServiceAccount", node.id.ns, accountOf(*node.manifest)});
+    for (const application::Node& node : written.nodes) {
+        if (!node.as<application::Workload>()) continue;
+
+        needed.insert({"ServiceAccount", node.id.ns, accountOf(*node.manifest)});
+        const std::string priority = api::templateOf(*node.manifest).text("spec.priorityClassName");
+        if (!priority.empty() && !priority.starts_with("system-"))
+            needed.insert({.kind = "PriorityClass", .name = priority});
+    }
 
     // A cluster that has not started yet will make these by itself.
     for (const char* name : {"kube-system", "kube-public", "kube-node-lease"})
         present.insert({.kind = "Namespace", .name = name});
     std::erase_if(needed, [&](const ObjectId& id) {
         return id.name == "default" || present.contains(id) ||
-               api::ClusterView(cluster.table).get(api::findKind("v1", id.kind), id.ns, id.name);
+               api::ClusterView(cluster.table).get(api::info(id.kind).kind, id.ns, id.name);
     });
     return needed;
 }
 
 manifest::ManifestObject standInFor(const ObjectId& id) {
     manifest::ManifestObject object;
-    object.json = {{"apiVersion", "v1"}, {"kind", id.kind}, {"metadata", {{"name", id.name}}}};
+    object.json = {{"apiVersion", api::info(id.kind).apiVersion()},
+                   {"kind", id.kind},
+                   {"metadata", {{"name", id.name}}}};
+    if (id.kind == "PriorityClass") object.json["value"] = 0;
     if (!id.ns.empty()) object.json["metadata"]["namespace"] = id.ns;
     return object;
 }

@@ -187,6 +187,13 @@ base::Status loseMachine(ExportRun& run, ExportWish& wish) {
             .message =
                 "--lose is worker, or the name of a machine, and there is none called " + name};
 
+    const auto isOfApplication = [](const cluster::PodPicture& pod) {
+        return pod.ns != "kube-system" && pod.look == cluster::PodLook::Ready;
+    };
+    if (wish.applicationFigure() && std::ranges::none_of(now.pods, isOfApplication))
+        return base::Error{.message = "no pod of the application gets ready, so the loss of a "
+                                      "machine would show nothing"};
+
     run.history.advance(run.history.now() + sim::seconds(5));
     const sim::Time loss = run.history.now();
     const std::set<story::WorkloadId> lacking = lackingPodsIn(run.history);

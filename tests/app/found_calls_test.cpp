@@ -26,6 +26,11 @@ class FoundCallsTest : public maqueta::tests::RepositoryTest {
         return calls.join(' ');
     }
 
+    static QByteArray settings(const QByteArray& data) {
+        return "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: all}, data: {" + data +
+               "}}\n";
+    }
+
 private Q_SLOTS:
     void theFolderIsSearchedAndItsValuesAreNotPrinted() {
         writeIn("zoo/k8s/all.yaml",
@@ -87,6 +92,83 @@ private Q_SLOTS:
 
         draw("--apply pub --no-state --to pub.json");
         QCOMPARE(callsIn("pub.json"), "bar>db? cook>bar?@secret.example:4");
+    }
+
+    void workloadsWithOneImageShareItsSources() {
+        const QByteArray shared = "envFrom: [{configMapRef: {name: all}}],";
+        writeIn("inn/all.yaml", workload("desk", "example/inn:1", shared) +
+                                    workload("porter", "example/inn:1", shared) +
+                                    workload("cook", {}, shared) + workload("db", "redis:7") +
+                                    settings("CACHE_HOST: db, MOOD: calm"));
+        writeIn("inn/desk/main.py", "connect(os.environ['CACHE_HOST'])\n");
+
+        draw("--apply inn --no-state --to inn.json");
+        QCOMPARE(callsIn("inn.json"), "desk>db? porter>db?");
+    }
+
+    void aKeyThatNoProgramReadsGivesNoCallAlsoWhenSaved() {
+        const QByteArray shared = "envFrom: [{configMapRef: {name: all}}],";
+        writeIn("spa/all.yaml", workload("desk", {}, shared) + workload("pool", {}, shared) +
+                                    workload("gym") + workload("db", "redis:7") +
+                                    settings("CACHE_HOST: db, GYM_URL: 'http://gym'"));
+        writeIn("spa/pool/settings.py", "class Settings:\n    cache_host: str\n");
+
+        draw("--apply spa --no-state --with-secrets --to spa.svg");
+        draw("spa.svg --to spa.json");
+        QCOMPARE(callsIn("spa.json"), "pool>db?");
+    }
+
+    void commonCodeNamesAStoreForThoseWithItsClient() {
+        const QByteArray shared = "envFrom: [{configMapRef: {name: all}}],";
+        writeIn("bay/all.yaml", workload("crane", {}, shared) + workload("pilot", {}, shared) +
+                                    workload("buoy", {}, shared) + workload("db", "redis:7") +
+                                    settings("CACHE_HOST: db, MOOD: calm"));
+        writeIn("bay/common/config.py", "cache = os.environ['CACHE_HOST']\n");
+        writeIn("bay/crane/requirements.txt", "redis==5\n");
+        writeIn("bay/pilot/requirements.txt", "flask==3\n");
+
+        draw("--apply bay --no-state --to bay.json");
+        QCOMPARE(callsIn("bay.json"), "buoy>db? crane>db?");
+    }
+
+    void aFileThatSeveralMountGivesOnlyGuesses() {
+        const QByteArray volume = "volumes: [{name: a, configMap: {name: all}}],";
+        write("file.yaml", workload("ant", {}, {}, volume) + workload("bee", {}, {}, volume) +
+                               workload("db", "redis:7") +
+                               settings(R"(app.ini: "mood = calm\ncache = redis://db:80")"));
+
+        draw("--apply file.yaml --no-state --to file.json");
+        QCOMPARE(callsIn("file.json"), "ant>db? bee>db?");
+    }
+
+    void aVariableWithoutAKnownValueNamesItsTarget() {
+        writeIn("zoo/all.yaml", workload("gate", {}, "envFrom: [{secretRef: {name: own}}],") +
+                                    workload("feeder") + workload("vet"));
+        writeIn("zoo/gate/main.js", "get(process.env.FEEDER_SERVICE_URL)\n");
+        writeIn("zoo/vet/Feeder.java", "@FeignClient(name = \"feeder\")\nget(env(GATE_URL))\n");
+
+        draw("--apply zoo --no-state --to zoo.json");
+        QCOMPARE(callsIn("zoo.json"), "gate>feeder?@gate/main.js:1 vet>feeder?@vet/Feeder.java:1");
+    }
+
+    void aFindThatAPolicyForbidsIsNoCall() {
+        writeIn("fort/all.yaml", workload("gate") + workload("keep") + workload("well") + R"(---
+{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: only-dns}, spec: {
+ podSelector: {matchLabels: {app: gate}}, policyTypes: [Egress], egress: [{ports: [{port: 53}]}]}}
+)");
+        for (const char* file : {"fort/gate/.env", "fort/keep/.env"})
+            writeIn(file, "WELL=http://well:80\n");
+
+        draw("--apply fort --no-state --to fort.json");
+        QCOMPARE(callsIn("fort.json"), "keep>well?@keep/.env:1");
+    }
+
+    void anAddressWithAPrefixMeansTheOnlyStoreOfItsProduct() {
+        write("fair.yaml", workload("stall", {}, variable("A", "redis://fair-redis:80")) +
+                               workload("cache", "redis:7"));
+
+        draw("--apply fair.yaml --no-state --to fair.json");
+        QCOMPARE(callsIn("fair.json"), "stall>cache?");
     }
 
     void aClientLibraryCallsTheStoreOfItsProduct() {

@@ -233,6 +233,68 @@ private Q_SLOTS:
                 !read("doors.svg").contains("dog.farm"));
     }
 
+    void toolsAndStrayObjectsKeepOutOfTheWay() {
+        const auto opened = [](QByteArray text) {
+            return text.replace("spec: {selector: {app", "spec: {type: NodePort, selector: {app");
+        };
+        write("tools.yaml",
+              opened(workload("web") + workload("charts", "example/own-grafana:1")) + R"(---
+{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: stray},
+ spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: gone}}}
+)");
+
+        draw("--apply tools.yaml --no-state --to tools.svg");
+        const QByteArray figure = read("tools.svg");
+        QCOMPARE(figure.count(">web<"), 2); // Its entry has the name too.
+        QCOMPARE(figure.count(">charts<"), 1);
+        QVERIFY(!figure.contains(">stray<") && figure.contains("Deployment gone"));
+    }
+
+    void theOverlayWithTheEntryIsDrawn() {
+        if (QStandardPaths::findExecutable("kubectl").isEmpty()) QSKIP("there is no kubectl");
+
+        writeIn("pier/base/all.yaml", workload("web"));
+        writeIn("pier/base/kustomization.yaml", "resources: [all.yaml]\n");
+        writeIn("pier/live/kustomization.yaml", "resources: [../base, door.yaml]\n");
+        writeIn("pier/live/door.yaml", R"(
+{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: door}, spec: {rules: [
+ {host: pier.example, http: {paths: [{path: /, pathType: Prefix,
+  backend: {service: {name: web, port: {number: 80}}}}]}},
+ {host: old.pier.example, http: {paths: [{path: /, pathType: Prefix,
+  backend: {service: {name: web, port: {number: 80}}}}]}}]}}
+)");
+
+        draw("--apply pier --no-state --to pier.svg");
+        QVERIFY(read("pier.svg").contains(">pier.example +1<") &&
+                read("pier.svg").contains("host old"));
+    }
+
+    void whatAnAdministratorMakesIsAssumed() {
+        write("lent.yaml", workload("db", "redis:7", {},
+                                    "priorityClassName: high, volumes: [{name: v, "
+                                    "persistentVolumeClaim: {claimName: hay}}],") +
+                               R"(---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: hay},
+ spec: {volumeName: barn, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+)");
+
+        const Ending ending = draw("--apply lent.yaml --lose worker --to lent.html");
+        QVERIFY2(ending.status == 0, qPrintable(ending.errors));
+        QVERIFY(ending.errors.contains("lack the PriorityClass high"));
+        QVERIFY(!ending.errors.contains("without state"));
+    }
+
+    void aLossIsNotBlamedForWhatWasDownBefore() {
+        const QByteArray refused = workload("db", "redis:7", {}, "runtimeClassName: none,");
+        write("half.yaml", refused + workload("web"));
+        write("none.yaml", refused);
+
+        QVERIFY(draw("--apply half.yaml --lose worker --to h.html")
+                    .errors.contains("Deployment db lacks pods before the loss"));
+        const Ending none = draw("--apply none.yaml --lose worker --to n.html");
+        QVERIFY(none.status != 0 && none.errors.contains("no pod of the application gets ready"));
+    }
+
     void aSplitFigureBeginsWithItsGroups() {
         QByteArray all;
         for (char ns = 'a'; ns < 'z'; ++ns)

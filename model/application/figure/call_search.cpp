@@ -410,11 +410,12 @@ void CallSearch::addCallsOfTwins(Finds& finds) const {
     for (const auto& [ends, find] : Finds(finds)) {
         const Node* target = graph_.find(find.to);
         const bool isOfStore = !target || isKnownStore(*target) || !productOf(*target).empty();
+        const bool isInCode = isProgramCode(find.file);
         const bool isOfDatabase = !target || isDatabase(productOf(*target));
         for (const ObjectId& twin : names_.twinsOf(find.from)) {
             const std::string key = shared_.keyOf(twin, find.to);
             const bool mayHaveAddress =
-                !key.empty() || (isOfStore && given_.takesWholeSecret(twin));
+                !key.empty() || (isOfStore && (isInCode || given_.takesWholeSecret(twin)));
             const bool follows = mayHaveAddress && (!twin.kind.ends_with("Job") || isOfDatabase);
             if (!follows || twin == find.to || certainCalls_.contains({twin, find.to})) continue;
 

@@ -48,6 +48,12 @@ std::int32_t portOfDaprComponent(const api::Located& manifest) {
     return 0;
 }
 
+bool isOnlyForDns(const api::Located& rule) {
+    const auto ports = rule.all("ports.port");
+    return !ports.empty() &&
+           std::ranges::all_of(ports, [](const api::Located& port) { return port.value == 53; });
+}
+
 class CallGuesser {
 public:
     explicit CallGuesser(Graph& graph) : graph_(graph) {
@@ -147,6 +153,19 @@ public:
                     add(replica, *primary);
     }
 
+    // Files beside the manifests may be of another way to run the application.
+    void dropForbiddenFinds() {
+        std::map<ObjectId, const Node*> behind;
+        for (const auto& [workload, services] : services_)
+            for (const ObjectId& service : services) behind[service] = graph_.find(workload);
+
+        std::erase_if(graph_.edges, [&](const Edge& call) {
+            const Node *from = graph_.find(call.from), *to = behind[call.to];
+            return !call.file.empty() && to && !runsInBrowser(*from) &&
+                   (!allows(*to, *from, true) || !allows(*from, *to, false));
+        });
+    }
+
 private:
     // `host` is NAME, or begins with NAME.NAMESPACE, as a pod in `ownNamespace` would write it.
     const Node* workloadAt(std::string_view host, const std::string& ownNamespace) {
@@ -200,6 +219,8 @@ private:
                 continue;
             judged = true;
             for (const api::Located& rule : spec.all(in ? "ingress" : "egress")) {
+                if (isOnlyForDns(rule)) continue;
+
                 const auto peers = rule.all(in ? "from" : "to");
                 if (peers.empty() || std::ranges::any_of(peers, [&](const api::Located& peer) {
                         return peer.at("ipBlock").value.is_null() && takes(peer, own.id.ns, other);
@@ -304,11 +325,13 @@ void dropGuessesOfMigrations(Graph& graph) {
 }
 
 // The server of a front end passes requests on only while its authors work on it. In the cluster,
-// browsers send them to the router.
+// browsers send them to the router or the gateway.
 void dropCallsThatARouterTakes(Graph& graph) {
     std::set<ObjectId> routed;
     for (const Edge& edge : graph.edges)
-        if (edge.type == EdgeType::Routes) routed.insert(edge.to);
+        if (edge.type == EdgeType::Routes ||
+            (edge.type == EdgeType::Calls && edge.from.name.contains("gateway")))
+            routed.insert(edge.to);
 
     std::erase_if(graph.edges, [&](const Edge& call) {
         const bool isOfProxy = call.file.contains("nginx") || call.file.contains("Dockerfile") ||
@@ -360,6 +383,7 @@ void addGuessedCalls(Graph& graph) {
     addFoundCalls(graph);
     dropGuessesOfMigrations(graph);
     dropCallsThatARouterTakes(graph);
+    CallGuesser(graph).dropForbiddenFinds();
     graph.sort();
 }
 

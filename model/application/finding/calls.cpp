@@ -59,6 +59,20 @@ const ServicePort* portOf(const Service& service, const std::string& port) {
     return nullptr;
 }
 
+// A file has many.
+bool hasOneSetting(const Entry& source) {
+    const Json& data = api::Located{source.manifest()}.at("data").value;
+    return data.size() == 1 && !base::trimmed(api::Located{data.front()}.text()).contains('\n');
+}
+
+// A store often lists the port of its administrators first.
+const ServicePort* usualPortOf(const Service& service) {
+    const auto ofClients = std::ranges::find_if(service.ports, [](const ServicePort& port) {
+        return outsideServerAt({}, port.port, {}) != Outside::No;
+    });
+    return ofClients == service.ports.end() ? &service.ports.front() : &*ofClients;
+}
+
 // People most often write the pods' port where the Service's belongs.
 std::int32_t meantPort(const Service& service, const std::string& wanted) {
     const auto best = std::ranges::min_element(service.ports, {}, [&](const ServicePort& port) {
@@ -276,12 +290,11 @@ private:
     }
 
     // Each of the workloads that take a whole ConfigMap may read only a part of it, unless it
-    // has a single key. One that is named after the Service is taken for the Service's sake.
+    // has a single setting. One that is named after the Service is taken for the Service's sake.
     bool mayIgnore(const Entry& caller, const Mention& mention, const ObjectId& called) const {
         if (mention.origin != EdgeOrigin::ConfigMap && mention.origin != EdgeOrigin::Secret)
             return false;
-        if (const Entry* source = findings_.find(mention.source);
-            source && api::Located{source->manifest()}.at("data").value.size() == 1)
+        if (const Entry* source = findings_.find(mention.source); source && hasOneSetting(*source))
             return false;
         const auto found = wholeReaders_.find(mention.source);
         if (found == wholeReaders_.end() || !found->second.contains(caller.node.id) ||
@@ -329,7 +342,7 @@ private:
         const bool anyPort = service.headless || service.type == "ExternalName";
         const bool web = address.port == 80 || address.port == 443;
         const bool open = address.port == 0 || (address.portImplied && !web);
-        if (!port && open && !service.ports.empty()) port = &service.ports.front();
+        if (!port && open && !service.ports.empty()) port = usualPortOf(service);
         if (!port && !open && (!address.sure || secret || mention.isGuess)) return;
         if (secret)
             noteCallInSecret(mention, called.node.id, port ? port->port : address.port);

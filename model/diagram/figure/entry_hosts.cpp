@@ -23,7 +23,7 @@ std::string sharedDomainOf(const std::set<std::string>& hosts) {
     };
     while (domain.contains('.') && !std::ranges::all_of(hosts, liesInIt))
         domain.erase(0, domain.find('.') + 1);
-    return domain.contains('.') ? domain : std::string();
+    return std::ranges::all_of(hosts, liesInIt) ? domain : std::string();
 }
 
 } // namespace

@@ -19,7 +19,7 @@ public:
 private:
     std::set<std::string> hosts_;
     const Survey& survey_;
-    std::string domain_; // It has two labels at least, or is empty.
+    std::string domain_;
 };
 
 } // namespace maqueta::diagram
