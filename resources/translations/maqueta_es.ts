@@ -1533,6 +1533,10 @@
         <source>Down: {down}. Short of pods: {lacking}.</source>
         <translation>Sin servicio: {down}. Con pods de menos: {lacking}.</translation>
     </message>
+    <message>
+        <source>host {name}</source>
+        <translation>host {name}</translation>
+    </message>
 </context>
 <context>
     <name>CanvasText</name>

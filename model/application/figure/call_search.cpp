@@ -19,11 +19,15 @@ bool mayHavePages(const ObjectId& workload) {
                                [&](std::string_view word) { return workload.name.contains(word); });
 }
 
-// A program probes itself, and lists the pages that may call it, often one on each line.
+// A program probes itself, and lists the pages that may call it.
 bool isOfProbeOrCors(std::string_view line) {
     return line.starts_with("test:") || line.starts_with("HEALTHCHECK") ||
-           line.contains("Origins(") || line.contains("CrossOrigin") ||
-           base::trimmed(line, "\"' ").starts_with("http://localhost");
+           line.contains("Origins(") || line.contains("CrossOrigin");
+}
+
+// Such a list may have an address on each of its lines.
+bool beginsListOfOrigins(std::string_view line) {
+    return (line.ends_with('[') || line.ends_with('(')) && base::lowerCase(line).contains("origin");
 }
 
 // Spring asks a registry for the address of such a name.
@@ -91,6 +95,7 @@ void CallSearch::read(const std::string& path, std::string_view text) {
     const bool isCompose =
         isOfSeveral && (base::contains(text, " image:") || base::contains(text, " build:"));
     FoundCall find{isCompose ? ObjectId() : names_.ownerOf(path), {}, path};
+    if (isProgramCode(path)) haveOwnCode_.insert(find.from);
     if (find.from.empty() && isProgramCode(path)) find.from = names_.onlyProgram();
     if (given_.hasFile(find.from, path.substr(path.rfind('/') + 1))) return;
 
@@ -160,7 +165,7 @@ void CallSearch::readDependency(std::string_view line, const FoundCall& find) {
 void CallSearch::addCallOfStore(FoundCall find, const Node& store) {
     find.to = store.id;
     find.key = shared_.keyOf(find.from, store.id);
-    shared_.noteUsed(store.id);
+    if (find.from.kind != "Job") shared_.noteUsed(store.id);
     if (!find.key.empty() || !stores_.callsSuch(find.from, productOf(store))) add(std::move(find));
 }
 
@@ -246,10 +251,13 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
     const bool hasOwner = !find.from.empty();
     std::size_t headingIndent = 0;
     std::optional<std::size_t> dependsOnIndent; // Within that list of a Compose file.
+    bool isInOrigins = false;
     for (const std::string_view whole : base::split(text, '\n')) {
         const std::string_view line = base::trimmed(whole);
         ++find.line;
-        if (line.empty() || isCommentLine(line)) continue;
+        isInOrigins =
+            isInOrigins ? line.find_first_of("])") == line.npos : beginsListOfOrigins(line);
+        if (line.empty() || isCommentLine(line) || isInOrigins) continue;
 
         const auto indent = std::size_t(line.data() - whole.data());
         if (!hasOwner && (find.from.empty() || indent <= headingIndent)) {
@@ -397,7 +405,11 @@ void CallSearch::add(FoundCall find) {
         (isOfStore && isServedToBrowsers(find.file)))
         return;
 
-    if (!shared_.keyOf(find.from, find.to).empty()) shared_.noteUsed(find.to);
+    // What a Job sets up says nothing of who else uses it.
+    if (find.from.kind == "Job")
+        find.key.clear();
+    else if (!shared_.keyOf(find.from, find.to).empty())
+        shared_.noteUsed(find.to);
 
     const std::string caller = find.from.empty() ? '~' + find.file : find.from.text();
     const auto [known, isNew] = finds_.try_emplace({caller, find.to}, find);
@@ -405,24 +417,27 @@ void CallSearch::add(FoundCall find) {
     if (find.isAddress && !known->second.isAddress) known->second = std::move(find);
 }
 
-// A worker often runs the image of a server, and uses the same stores.
+// A worker often runs the image of a server, and uses the same stores. One with code of its own
+// makes its other calls there.
 void CallSearch::addCallsOfTwins(Finds& finds) const {
     for (const auto& [ends, find] : Finds(finds)) {
         const Node* target = graph_.find(find.to);
         const bool isOfStore = !target || isKnownStore(*target) || !productOf(*target).empty();
-        const bool isInCode = isProgramCode(find.file);
         const bool isOfDatabase = !target || isDatabase(productOf(*target));
-        for (const ObjectId& twin : names_.twinsOf(find.from)) {
-            const std::string key = shared_.keyOf(twin, find.to);
-            const bool mayHaveAddress =
-                !key.empty() || (isOfStore && (isInCode || given_.takesWholeSecret(twin)));
-            const bool follows = mayHaveAddress && (!twin.kind.ends_with("Job") || isOfDatabase);
-            if (!follows || twin == find.to || certainCalls_.contains({twin, find.to})) continue;
 
+        for (const ObjectId& twin : names_.twinsOf(find.from)) {
             FoundCall own = find;
             own.from = twin;
-            own.key = key;
-            finds.try_emplace({twin.text(), own.to}, own);
+            own.key = shared_.keyOf(twin, find.to);
+
+            const bool mayHaveAddress =
+                !own.key.empty() ||
+                (isOfStore && (isProgramCode(find.file) || given_.takesWholeSecret(twin)));
+            const bool sharesFile = isOfStore || !haveOwnCode_.contains(twin);
+            const bool isNew = twin != find.to && !certainCalls_.contains({twin, find.to});
+            if (mayHaveAddress && sharesFile && isNew &&
+                (isOfDatabase || !twin.kind.ends_with("Job")))
+                finds.try_emplace({twin.text(), own.to}, own);
         }
     }
 }

@@ -64,6 +64,7 @@ private:
     SharedKeys shared_;
     StoreGuesser stores_;
     std::map<std::int32_t, std::set<ObjectId>> listeners_; // By port.
+    std::set<ObjectId> haveOwnCode_;
     Finds finds_; // A file stands for a caller that is not known.
 };
 

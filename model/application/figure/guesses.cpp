@@ -332,6 +332,8 @@ void dropCallsThatARouterTakes(Graph& graph) {
         if (edge.type == EdgeType::Routes ||
             (edge.type == EdgeType::Calls && edge.from.name.contains("gateway")))
             routed.insert(edge.to);
+        else if (edge.type == EdgeType::Selects && isMonitor(*graph.find(edge.to)))
+            routed.insert(edge.from); // A page only links to it.
 
     std::erase_if(graph.edges, [&](const Edge& call) {
         const bool isOfProxy = call.file.contains("nginx") || call.file.contains("Dockerfile") ||

@@ -30,7 +30,7 @@ std::set<std::string> keysWithHost(const Node& source, const std::string& host) 
 // field such as `db_url` from the variable of that name.
 std::size_t lineNaming(std::string_view text, const std::set<std::string>& keys) {
     for (const std::string& key : keys) {
-        const std::string field = base::lowerCase(key) + ": ";
+        const std::string field = base::lowerCase(key);
         const bool mayHaveField = key.contains('_') && text.contains(field);
         if (!mayHaveField && !text.contains(key)) continue;
 
@@ -39,7 +39,9 @@ std::size_t lineNaming(std::string_view text, const std::set<std::string>& keys)
             const std::string_view line = base::trimmed(whole);
             ++number;
             if (isCommentLine(line)) continue;
-            if (hasWord(line, key) || (mayHaveField && line.starts_with(field))) return number;
+            const bool hasField = mayHaveField && (line.starts_with(field + ": ") ||
+                                                   line.contains("settings." + field));
+            if (hasField || hasWord(line, key)) return number;
         }
     }
     return 0;

@@ -169,6 +169,9 @@ public:
 
                 std::set<ObjectId>& readers = wholeReaders_[reference.target];
                 if (reference.keys.empty()) readers.insert(id);
+                if (reference.use == api::Reference::Use::Files)
+                    for (const api::Located& key : reference.keys)
+                        fileReaders_[{reference.target, key.text()}].insert(id);
             }
     }
 
@@ -296,14 +299,20 @@ private:
             return false;
         if (const Entry* source = findings_.find(mention.source); source && hasOneSetting(*source))
             return false;
-        const auto found = wholeReaders_.find(mention.source);
-        if (found == wholeReaders_.end() || !found->second.contains(caller.node.id) ||
-            found->first.name.starts_with(called.name + '-'))
+
+        const auto ofFile = fileReaders_.find({mention.source, mention.key});
+        const auto ofAll = wholeReaders_.find(mention.source);
+        if (ofAll == wholeReaders_.end()) return false;
+
+        const bool takesFile =
+            ofFile != fileReaders_.end() && ofFile->second.contains(caller.node.id);
+        const std::set<ObjectId>& readers = takesFile ? ofFile->second : ofAll->second;
+        if (!readers.contains(caller.node.id) || mention.source.name.starts_with(called.name + '-'))
             return false;
 
         // A Job borrows the settings of an application, which stay that application's own.
         const auto isJob = [](const ObjectId& id) { return id.kind.ends_with("Job"); };
-        return std::ranges::any_of(found->second, [&](const ObjectId& other) {
+        return std::ranges::any_of(readers, [&](const ObjectId& other) {
             return other != caller.node.id && (isJob(caller.node.id) || !isJob(other));
         });
     }
@@ -494,7 +503,8 @@ private:
     traffic::Policies policies_;
     std::set<std::pair<ObjectId, ObjectId>> asked_;
     std::map<ObjectId, std::set<ObjectId>> wholeReaders_; // Keyed by ConfigMap or Secret.
-    std::map<std::string, bool> judgedIngresses_;         // Keyed by namespace.
+    std::map<std::pair<ObjectId, std::string>, std::set<ObjectId>> fileReaders_; // And by key.
+    std::map<std::string, bool> judgedIngresses_; // Keyed by namespace.
     std::vector<std::pair<Address, FoundCall>> outsideCalls_;
     std::set<std::pair<ObjectId, std::string>>
         schemesInside_; // Of each caller's calls to Services.

@@ -23,7 +23,9 @@ std::string sharedDomainOf(const std::set<std::string>& hosts) {
     };
     while (domain.contains('.') && !std::ranges::all_of(hosts, liesInIt))
         domain.erase(0, domain.find('.') + 1);
-    return std::ranges::all_of(hosts, liesInIt) ? domain : std::string();
+    const bool saysEnough =
+        domain.contains('.') || !base::isListed(domain, "com dev io local localhost net org test");
+    return saysEnough && std::ranges::all_of(hosts, liesInIt) ? domain : std::string();
 }
 
 } // namespace

@@ -14,29 +14,48 @@ using application::EdgeType;
 using application::ObjectId;
 using Role = FigurePart::Role;
 
-// A cloud puts an account and a region into the middle of a host's name.
-std::string shortHostOf(const std::string& host) {
-    constexpr std::size_t longest = 32;
+// A cloud puts an account and a region into the middle of a host's name, and often begins it with
+// an ID. A brief name has the product in place of that, or only its first letters.
+std::string shortHostOf(const std::string& host, bool isBrief) {
+    constexpr std::size_t longest = 32, longestLabel = 12;
     const std::vector<std::string_view> labels = base::split(host, '.');
     if (host.size() <= longest || labels.size() < 4) return host;
-    return std::string(labels.front()) + "…" + base::joined(std::span(labels).last(2), ".");
+
+    std::string_view first = labels.front();
+    if (const std::string_view product = application::productIn(host);
+        isBrief && first.size() > longestLabel)
+        first = product.empty() ? first.substr(0, longestLabel) : product;
+    return std::string(first) + "…" + base::joined(std::span(labels).last(2), ".");
 }
 
-// Hosts that differ only in their middle keep it.
+// Hosts keep as much as tells them apart.
 std::string nameOfBox(const application::Node& node, const application::Graph& graph) {
     if (node.manifest) return node.id.name;
 
-    const std::string name = shortHostOf(node.id.name);
-    const auto looksAlike = [&](const application::Node& other) {
-        return !other.manifest && other.id != node.id && shortHostOf(other.id.name) == name;
-    };
-    return std::ranges::any_of(graph.nodes, looksAlike) ? node.id.name : name;
+    for (const bool isBrief : {true, false}) {
+        std::string name = shortHostOf(node.id.name, isBrief);
+        const auto looksAlike = [&](const application::Node& other) {
+            return !other.manifest && other.id != node.id &&
+                   shortHostOf(other.id.name, isBrief) == name;
+        };
+        if (std::ranges::none_of(graph.nodes, looksAlike)) return name;
+    }
+    return node.id.name;
 }
 
 constexpr std::ptrdiff_t mostEntries = 3;
 
 bool isOpenService(const application::Node& node) {
     return node.as<application::Service>() && application::tierOf(node) == application::Tier::Entry;
+}
+
+// Otherwise its stores or its monitors are what the application offers.
+bool hasMorePrograms(const application::Graph& graph) {
+    std::size_t programs = 0, monitors = 0;
+    for (const application::Node& node : graph.nodes)
+        if (node.as<application::Workload>() && !application::isKnownStore(node))
+            ++(application::isMonitor(node) ? monitors : programs);
+    return programs > 0 && programs >= monitors;
 }
 
 class PartFinder {
@@ -222,24 +241,12 @@ private:
         const bool isStore = application::isKnownStore(*plan.main);
         if (isStore && service.as<application::Service>()->type == "NodePort") return true;
         if (hasSavedEntry(service)) return false;
-        if (isStore || application::isMonitor(*plan.main)) return hasManyEntries_ || hasOwnEntry_;
+        if (isStore || application::isMonitor(*plan.main))
+            return hasManyEntries_ || isAboutPrograms_;
 
         return hasManyEntries_ && std::ranges::any_of(plan.signs, [&](const auto* each) {
                    return isOnWayIn(each->id);
                });
-    }
-
-    // Whether visitors can reach a program of the application, and not only its stores and tools.
-    bool findsOwnEntry() const {
-        return std::ranges::any_of(graph_.edges, [&](const application::Edge& edge) {
-            if (edge.type != EdgeType::Selects) return false;
-
-            const application::Node& workload = *graph_.find(edge.to);
-            const bool isOpen = isOpenService(*graph_.find(edge.from)) ||
-                                !survey_.to(edge.from, EdgeType::Routes).empty();
-            return isOpen && !application::isKnownStore(workload) &&
-                   !application::isMonitor(workload);
-        });
     }
 
     // Visitors do not come through a load generator or a monitor.
@@ -506,7 +513,7 @@ private:
     const application::Graph& graph_;
     const bool hasPods_ = std::ranges::any_of(graph_.nodes, &application::Node::podLabels);
     const bool hasManyEntries_ = std::ranges::count_if(graph_.nodes, isOpenService) > mostEntries;
-    const bool hasOwnEntry_ = findsOwnEntry();
+    const bool isAboutPrograms_ = hasMorePrograms(graph_);
     const bool joinsIngresses_ = hasTooManyIngresses();
     std::map<std::string, std::size_t> home_; // The part of each key, and of each id's text.
     std::optional<std::size_t> apiServer_;    // Index of its part.
