@@ -135,7 +135,7 @@ private Q_SLOTS:
         const QByteArray volume = "volumes: [{name: a, configMap: {name: all}}],";
         write("file.yaml", workload("ant", {}, {}, volume) + workload("bee", {}, {}, volume) +
                                workload("db", "redis:7") +
-                               settings(R"(app.ini: "mood = calm\ncache = redis://db:80")"));
+                               settings(R"(app.ini: "mood = calm\ncache.host = db:80")"));
 
         draw("--apply file.yaml --no-state --to file.json");
         QCOMPARE(callsIn("file.json"), "ant>db? bee>db?");
@@ -326,6 +326,15 @@ private Q_SLOTS:
 
         draw("--apply dairy --no-state --to dairy.json");
         QCOMPARE(callsIn("dairy.json"), "ant>churn?@ant/main.js:1");
+    }
+
+    void theMembersOfAnOutsideClusterAreOneStore() {
+        write("set.yaml",
+              workload("ant", {},
+                       variable("A", "mongodb://a.example.com:27017,b.example.com:27017")));
+
+        draw("--apply set.yaml --no-state --to set.json");
+        QCOMPARE(callsIn("set.json"), "ant>a.example.com");
     }
 
     void twoPortsOfAnOutsideHostAreTwoStores() {

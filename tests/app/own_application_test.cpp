@@ -250,6 +250,30 @@ private Q_SLOTS:
         QVERIFY(!figure.contains(">stray<") && figure.contains("Deployment gone"));
     }
 
+    void manyJobsAreCountedAndManyRoutesAreOneBox() {
+        QByteArray all;
+        for (const QByteArray name : {"ant", "bee", "cow", "dog", "eel"})
+            all += workload(name) +
+                   "---\n{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, "
+                   "metadata: {name: " +
+                   name +
+                   "}, spec: {parentRefs: [{name: door}], "
+                   "rules: [{backendRefs: [{name: " +
+                   name + ", port: 80}]}]}}\n";
+        for (const QByteArray name : {"dig", "sow", "mow"})
+            all += "---\n{apiVersion: batch/v1, kind: Job, metadata: {name: " + name +
+                   "}, spec: {template: {spec: {restartPolicy: Never, "
+                   "containers: [{name: c, image: busybox}]}}}}\n";
+        write("many.yaml", all);
+        write("side.yaml", "labels: {mow: Harvest}");
+
+        draw("--apply many.yaml --no-state --side-file side.yaml --to many.svg");
+        const QByteArray figure = read("many.svg");
+        QCOMPARE(figure.count(">HTTPRoute<"), 1);
+        QVERIFY(figure.contains("2 Jobs") && figure.contains(">Harvest<") &&
+                !figure.contains(">dig<"));
+    }
+
     void theOverlayWithTheEntryIsDrawn() {
         if (QStandardPaths::findExecutable("kubectl").isEmpty()) QSKIP("there is no kubectl");
 

@@ -1,6 +1,7 @@
 #include "application/figure/call_search.h"
 
 #include "api/view/manifests.h"
+#include "application/figure/guesses.h"
 #include "application/figure/other_kinds.h"
 #include "application/figure/side_file.h"
 #include "application/figure/source_lines.h"
@@ -139,8 +140,9 @@ void CallSearch::readClient(std::string_view product, bool hasOwnDatabase, Found
             return call.second == store && !call.first.kind.ends_with("Job") &&
                    productIn(call.first.name) != product;
         };
-        const bool hasAddress =
-            !shared_.keyOf(find.from, store).empty() || certainCalls_.contains({find.from, store});
+        const bool hasAddress = !shared_.keyOf(find.from, store).empty() ||
+                                given_.lacksSettings(find.from) ||
+                                certainCalls_.contains({find.from, store});
         if (hasAddress || std::ranges::none_of(certainCalls_, isGivenIt))
             addCallOfStore(std::move(find), *meant.front());
         return;
@@ -451,6 +453,7 @@ std::vector<FoundCall> CallSearch::finds() const {
 
     std::vector<FoundCall> all;
     for (const auto& [key, find] : finds) all.push_back(find);
+    if (!all.empty()) dropUnlikelyFinds(graph_, all);
     if (loneClients_.empty()) return all;
 
     std::vector<FoundCall> known = callsOfStoreVariables(graph_);

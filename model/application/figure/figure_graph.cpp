@@ -187,6 +187,22 @@ void dropSelectedJobs(Graph& graph, const SideFile& side) {
     });
 }
 
+// Many Jobs that only set the stores up would take more room than the application.
+void dropManyJobs(Graph& graph, const SideFile& side) {
+    constexpr std::ptrdiff_t mostJobs = 2;
+    const auto isJob = [](const Node& node) { return node.id.kind == "Job"; };
+    const auto jobs = std::ranges::count_if(graph.nodes, isJob);
+    if (jobs <= mostJobs || 2 * jobs >= std::ranges::count_if(graph.nodes, &Node::podLabels))
+        return;
+
+    std::set<ObjectId> faulty;
+    for (const Problem& problem : graph.problems)
+        if (problem.certain) faulty.insert(problem.object);
+    graph.hide([&](const Node& node) {
+        return isJob(node) && !faulty.contains(node.id) && !isCorrected(node.id, side);
+    });
+}
+
 // A further port often belongs to a sidecar.
 void noteMainPorts(Graph& graph) {
     std::map<ObjectId, std::set<std::int32_t>> ports;
@@ -225,6 +241,7 @@ Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& sid
     noteMainPorts(graph);
     if (detail != Detail::Full) {
         dropMissingMonitors(graph, side);
+        dropManyJobs(graph, side);
         dropCallsAmongPeers(graph, side);
     }
     addGuessedCalls(graph);

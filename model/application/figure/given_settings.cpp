@@ -26,6 +26,9 @@ void GivenSettings::noteMissingKeys(const Node& workload, const Graph& graph) {
             graph.find({reference.target.kind, reference.target.ns, reference.target.name});
         if (source && source->manifest) continue;
 
+        if (reference.use != api::Reference::Use::Files && reference.keys.empty() &&
+            base::isListed(reference.target.kind, "ConfigMap Secret") && reference.blocksStart())
+            lackSettings_.insert(workload.id);
         for (const api::Located& key : reference.keys)
             missingKeys_.emplace(key.text(), workload.id);
     }
@@ -60,6 +63,10 @@ const std::string* GivenSettings::valueOf(const ObjectId& workload, const std::s
 
 bool GivenSettings::hasFile(const ObjectId& workload, const std::string& name) const {
     return files_.contains({workload, name});
+}
+
+bool GivenSettings::lacksSettings(const ObjectId& workload) const {
+    return lackSettings_.contains(workload);
 }
 
 bool GivenSettings::takesWholeSecret(const ObjectId& workload) const {

@@ -13,6 +13,8 @@ public:
     // Returns it in lower case, or null. A value with a blank to fill in is none.
     const std::string* valueOf(const ObjectId& workload, const std::string& key) const;
     bool hasFile(const ObjectId& workload, const std::string& name) const;
+    // It takes all of a ConfigMap or a Secret that is not there.
+    bool lacksSettings(const ObjectId& workload) const;
     // Its manifest then does not name its variables.
     bool takesWholeSecret(const ObjectId& workload) const;
     // Workloads by the keys that they take from a ConfigMap or a Secret that is not there.
@@ -24,7 +26,7 @@ private:
 
     std::map<std::pair<ObjectId, std::string>, std::string> values_;
     std::set<std::pair<ObjectId, std::string>> files_;
-    std::set<ObjectId> takeWholeSecrets_;
+    std::set<ObjectId> takeWholeSecrets_, lackSettings_;
     std::multimap<std::string, ObjectId> missingKeys_;
 };
 

@@ -153,17 +153,8 @@ public:
                     add(replica, *primary);
     }
 
-    // Files beside the manifests may be of another way to run the application.
-    void dropForbiddenFinds() {
-        std::map<ObjectId, const Node*> behind;
-        for (const auto& [workload, services] : services_)
-            for (const ObjectId& service : services) behind[service] = graph_.find(workload);
-
-        std::erase_if(graph_.edges, [&](const Edge& call) {
-            const Node *from = graph_.find(call.from), *to = behind[call.to];
-            return !call.file.empty() && to && !runsInBrowser(*from) &&
-                   (!allows(*to, *from, true) || !allows(*from, *to, false));
-        });
+    bool isAllowed(const Node& from, const Node& to) {
+        return allows(to, from, true) && allows(from, to, false);
     }
 
 private:
@@ -252,8 +243,7 @@ private:
     // Only a guess from a policy says where it was found.
     void add(const Node& from, const Node& to, Edge call = guess()) {
         if (&from == &to || callersOf(to).contains(from.id) ||
-            (call.guessed && callersOf(from).contains(to.id)) || !allows(to, from, true) ||
-            !allows(from, to, false))
+            (call.guessed && callersOf(from).contains(to.id)) || !isAllowed(from, to))
             return;
         call.type = EdgeType::Calls;
         call.from = from.id;
@@ -324,24 +314,29 @@ void dropGuessesOfMigrations(Graph& graph) {
     });
 }
 
-// The server of a front end passes requests on only while its authors work on it. In the cluster,
-// browsers send them to the router or the gateway.
-void dropCallsThatARouterTakes(Graph& graph) {
-    std::set<ObjectId> routed;
+// Returns the Services and workloads that a browser reaches without the server of its page: through
+// a router or a gateway, or by a link.
+std::set<ObjectId> reachedByBrowsers(const Graph& graph, const std::vector<FoundCall>& finds) {
+    std::set<ObjectId> reached;
+    for (const FoundCall& find : finds)
+        if (find.from.name.contains("gateway")) reached.insert(find.to);
     for (const Edge& edge : graph.edges)
         if (edge.type == EdgeType::Routes ||
             (edge.type == EdgeType::Calls && edge.from.name.contains("gateway")))
-            routed.insert(edge.to);
-        else if (edge.type == EdgeType::Selects && isMonitor(*graph.find(edge.to)))
-            routed.insert(edge.from); // A page only links to it.
+            reached.insert(edge.to);
 
-    std::erase_if(graph.edges, [&](const Edge& call) {
-        const bool isOfProxy = call.file.contains("nginx") || call.file.contains("Dockerfile") ||
-                               call.file.contains("Caddyfile") || call.file.contains(".conf.") ||
-                               call.file.ends_with(".conf");
-        return !call.file.empty() && !isOfProxy && routed.contains(call.to) &&
-               runsInBrowser(*graph.find(call.from));
-    });
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Selects &&
+            (reached.contains(edge.from) || isMonitor(*graph.find(edge.to))))
+            reached.insert(edge.to);
+    return reached;
+}
+
+// The others pass requests on only while the authors work on a front end.
+bool configuresProxy(std::string_view file) {
+    return file.ends_with(".conf") ||
+           std::ranges::any_of(base::wordsOf(".conf. Caddyfile Dockerfile nginx"),
+                               [&](std::string_view word) { return file.contains(word); });
 }
 
 // A front end calls no store. A program with a known caller hardly has all that share its address,
@@ -384,9 +379,24 @@ void addGuessedCalls(Graph& graph) {
     std::ranges::move(callsOfStoreVariables(graph), std::back_inserter(graph.foundCalls));
     addFoundCalls(graph);
     dropGuessesOfMigrations(graph);
-    dropCallsThatARouterTakes(graph);
-    CallGuesser(graph).dropForbiddenFinds();
     graph.sort();
+}
+
+void dropUnlikelyFinds(Graph graph, std::vector<FoundCall>& finds) {
+    const std::set<ObjectId> reached = reachedByBrowsers(graph, finds);
+    std::set<std::pair<ObjectId, std::string>> givenKeys;
+    for (const Edge& edge : graph.edges)
+        if (!edge.sharedKey.empty()) givenKeys.emplace(edge.from, edge.sharedKey);
+
+    CallGuesser guesser(graph);
+    std::erase_if(finds, [&](const FoundCall& find) {
+        const Node *from = graph.find(find.from), *to = graph.find(find.to);
+        if (!from || !to) return false;
+        if (runsInBrowser(*from))
+            return reached.contains(find.to) && !configuresProxy(find.file) &&
+                   !givenKeys.contains({find.from, find.key});
+        return to->podLabels() && !guesser.isAllowed(*from, *to);
+    });
 }
 
 std::string guessedGroupLabel(const Graph& graph) {

@@ -9,6 +9,10 @@ namespace maqueta::application {
 // to a database that is named after a workload and has no other caller.
 void addGuessedCalls(Graph& graph);
 
+// Files beside the manifests are often of another way to run the application. This drops the finds
+// that a policy forbids, and those of a front end that browsers make through a router.
+void dropUnlikelyFinds(Graph graph, std::vector<FoundCall>& finds);
+
 // Returns the key of an app.kubernetes.io/ label that divides the workloads into groups. Empty if
 // there is none, if they span namespaces, or if there are enough calls to arrange them by.
 std::string guessedGroupLabel(const Graph& graph);

@@ -32,6 +32,12 @@ bool namesNoServer(const api::Located& variable) {
             value.contains("localhost") || value.contains("127.0.0.1"));
 }
 
+// .NET has its address among those of the databases, as ConnectionStrings__EventBus.
+bool namesMessageBus(const std::string& key) {
+    const std::string lower = base::lowerCase(key);
+    return lower.ends_with("bus") || lower.ends_with("__messaging");
+}
+
 struct StoreVariable {
     std::string key;
     std::string secret; // Its name, if the value comes from one.
@@ -128,6 +134,7 @@ StoreGuesser::StoreGuesser(const Graph& graph) : graph_(graph) {
 
 std::optional<FoundCall> StoreGuesser::callBy(const ObjectId& workload, const std::string& key,
                                               std::string_view likelyProduct) {
+    if (namesMessageBus(key)) likelyProduct = "rabbitmq";
     const std::string_view product = productIn(key).empty() ? likelyProduct : productIn(key);
     if (callsSuch(workload, product)) return {};
 
@@ -137,7 +144,7 @@ std::optional<FoundCall> StoreGuesser::callBy(const ObjectId& workload, const st
     others_[workload].insert(product);
     if (meant.size() == 1) return FoundCall{.from = workload, .to = meant.front()->id};
 
-    const bool isQueue = outsideServerAt({}, 0, key) == Outside::Queue;
+    const bool isQueue = outsideServerAt({}, 0, key) == Outside::Queue || namesMessageBus(key);
     return FoundCall{.from = workload,
                      .to = externalId(key),
                      .outside = isQueue ? Outside::Queue : Outside::Store};

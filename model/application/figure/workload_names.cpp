@@ -65,6 +65,7 @@ WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {
 
         workloads.push_back(&node);
         add(node.id.name, node.id);
+        if (node.id.name.contains("nginx")) add("nginx", node.id, 2);
         if (!isKnownStore(node))
             tables_[1][stemOfName(imageNameOf(*node.as<Workload>()))].insert(node.id);
     }

@@ -59,6 +59,11 @@ const ServicePort* portOf(const Service& service, const std::string& port) {
     return nullptr;
 }
 
+// Such a server takes only its password from the settings of the application.
+bool isReadyMade(const Node& workload) {
+    return isKnownStore(workload) || isMonitor(workload);
+}
+
 // A file has many.
 bool hasOneSetting(const Entry& source) {
     const Json& data = api::Located{source.manifest()}.at("data").value;
@@ -246,6 +251,14 @@ private:
 
         const auto readers = wholeReaders_.find(mention.source);
         const bool isShared = readers != wholeReaders_.end() && readers->second.size() > 1;
+        if (isShared && isReadyMade(caller.node)) return;
+
+        // One address may list all members of a cluster.
+        const bool isFurtherMember = !mention.variable.empty() && !outsideCalls_.empty() &&
+                                     outsideCalls_.back().second.from == caller.node.id &&
+                                     outsideCalls_.back().second.key == key;
+        if (isFurtherMember) return;
+
         if (mention.origin != EdgeOrigin::Secret) outsideNames_.addPublic(address.host);
         outsideCalls_.emplace_back(address,
                                    FoundCall{.from = caller.node.id,
@@ -380,9 +393,7 @@ private:
         if (address.port == 0 && asked_.contains({edge.from, edge.to})) return;
         edge.guessed = mention.isGuess || mayIgnore(caller, mention, called.node.id);
 
-        // A ready-made server takes only its password from the settings of the application.
-        const bool isReadyMade = isKnownStore(caller.node) || isMonitor(caller.node);
-        if (edge.guessed && !mention.isGuess && isReadyMade) return;
+        if (edge.guessed && !mention.isGuess && isReadyMade(caller.node)) return;
 
         if (mention.isGuess) edge.origin = EdgeOrigin::Search;
         if (!edge.guessed) asked_.emplace(edge.from, edge.to);
@@ -464,6 +475,8 @@ private:
     }
 
     void addMissingService(const Entry& caller, const Mention& mention, const ObjectId& id) {
+        if (isReadyMade(caller.node) && mayIgnore(caller, mention, id)) return;
+
         const Address& address = mention.address;
         std::string meant = nearestName(id.name, findings_.namesOf("Service", id.ns));
         // A program may never use an address that it is given.

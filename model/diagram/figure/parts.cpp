@@ -4,8 +4,7 @@
 #include "application/figure/side_file.h"
 #include "base/strings.h"
 #include "diagram/figure/entry_hosts.h"
-
-#include <span>
+#include "diagram/figure/outside_servers.h"
 
 namespace maqueta::diagram {
 namespace {
@@ -14,39 +13,15 @@ using application::EdgeType;
 using application::ObjectId;
 using Role = FigurePart::Role;
 
-// A cloud puts an account and a region into the middle of a host's name, and often begins it with
-// an ID. A brief name has the product in place of that, or only its first letters.
-std::string shortHostOf(const std::string& host, bool isBrief) {
-    constexpr std::size_t longest = 32, longestLabel = 12;
-    const std::vector<std::string_view> labels = base::split(host, '.');
-    if (host.size() <= longest || labels.size() < 4) return host;
-
-    std::string_view first = labels.front();
-    if (const std::string_view product = application::productIn(host);
-        isBrief && first.size() > longestLabel)
-        first = product.empty() ? first.substr(0, longestLabel) : product;
-    return std::string(first) + "…" + base::joined(std::span(labels).last(2), ".");
-}
-
-// Hosts keep as much as tells them apart.
-std::string nameOfBox(const application::Node& node, const application::Graph& graph) {
-    if (node.manifest) return node.id.name;
-
-    for (const bool isBrief : {true, false}) {
-        std::string name = shortHostOf(node.id.name, isBrief);
-        const auto looksAlike = [&](const application::Node& other) {
-            return !other.manifest && other.id != node.id &&
-                   shortHostOf(other.id.name, isBrief) == name;
-        };
-        if (std::ranges::none_of(graph.nodes, looksAlike)) return name;
-    }
-    return node.id.name;
-}
-
 constexpr std::ptrdiff_t mostEntries = 3;
 
 bool isOpenService(const application::Node& node) {
     return node.as<application::Service>() && application::tierOf(node) == application::Tier::Entry;
+}
+
+bool sharesGateways(const application::Node& route, const application::Node& other) {
+    return api::Located{*route.manifest}.at("spec.parentRefs").value ==
+           api::Located{*other.manifest}.at("spec.parentRefs").value;
 }
 
 // Otherwise its stores or its monitors are what the application offers.
@@ -173,6 +148,9 @@ private:
         describeKind(plan, part);
         if (application::isKnownStore(node))
             part.role = application::isQueue(node) ? Role::Queue : Role::Store;
+        else if (const application::Outside what = serverBehind(node);
+                 what != application::Outside::No)
+            part.role = what == application::Outside::Queue ? Role::Queue : Role::Store;
         if (node.podLabels()) addWorkloadFacts(survey_, part);
         addServicesOf(plan);
     }
@@ -318,6 +296,15 @@ private:
     }
 
     // A figure that was saved with a box for each keeps them.
+    bool hasTooManyRoutes() const {
+        std::ptrdiff_t all = 0, saved = 0;
+        for (const application::Node& node : graph_.nodes)
+            if (node.id.kind == "HTTPRoute" && node.as<application::Router>())
+                ++all, saved += hasSavedEntry(node) ? 1 : 0;
+        return all > mostEntries && saved <= 1;
+    }
+
+    // The same holds for Ingresses, of which those with the same hosts count as one.
     bool hasTooManyIngresses() const {
         constexpr std::size_t mostBoxes = 3;
         std::map<std::string, std::set<std::vector<std::string>>> hostsByNamespace;
@@ -338,9 +325,12 @@ private:
         const application::Node& node = *plan.main;
         const auto& router = *node.as<application::Router>();
         auto same = std::ranges::find_if(out_.parts, [&](const FigurePart& part) {
-            return node.id.kind == "Ingress" && part.name == "Ingress" &&
-                   part.role == Role::Entry && part.group == plan.group &&
-                   (joinsIngresses_ || part.node->as<application::Router>()->hosts == router.hosts);
+            if (part.role != Role::Entry || part.name != node.id.kind || part.group != plan.group)
+                return false;
+            if (node.id.kind != "Ingress")
+                return node.id.kind == "HTTPRoute" && joinsRoutes_ &&
+                       sharesGateways(node, *part.node);
+            return joinsIngresses_ || part.node->as<application::Router>()->hosts == router.hosts;
         });
         const bool anyHost = router.hosts.empty() || router.hosts.front() == "*";
         if (same == out_.parts.end()) {
@@ -514,6 +504,7 @@ private:
     const bool hasPods_ = std::ranges::any_of(graph_.nodes, &application::Node::podLabels);
     const bool hasManyEntries_ = std::ranges::count_if(graph_.nodes, isOpenService) > mostEntries;
     const bool isAboutPrograms_ = hasMorePrograms(graph_);
+    const bool joinsRoutes_ = hasTooManyRoutes();
     const bool joinsIngresses_ = hasTooManyIngresses();
     std::map<std::string, std::size_t> home_; // The part of each key, and of each id's text.
     std::optional<std::size_t> apiServer_;    // Index of its part.

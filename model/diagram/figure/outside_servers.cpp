@@ -1,0 +1,51 @@
+#include "diagram/figure/outside_servers.h"
+
+#include "application/figure/tiers.h"
+#include "base/strings.h"
+
+#include <algorithm>
+#include <span>
+
+namespace maqueta::diagram {
+namespace {
+
+// A cloud puts an account and a region into the middle of a host's name, and often begins it with
+// an ID. A brief name has the product in place of that, or only its first letters.
+std::string shortHostOf(const std::string& host, bool isBrief) {
+    constexpr std::size_t longest = 32, longestLabel = 12;
+    const std::vector<std::string_view> labels = base::split(host, '.');
+    if (host.size() <= longest || labels.size() < 4) return host;
+
+    std::string_view first = labels.front();
+    if (const std::string_view product = application::productIn(host);
+        isBrief && first.size() > longestLabel)
+        first = product.empty() ? first.substr(0, longestLabel) : product;
+    return std::string(first) + "…" + base::joined(std::span(labels).last(2), ".");
+}
+
+} // namespace
+
+std::string nameOfBox(const application::Node& node, const application::Graph& graph) {
+    constexpr std::string_view ofDotNet = "ConnectionStrings__";
+    if (node.manifest) return node.id.name;
+    if (node.id.name.starts_with(ofDotNet)) return node.id.name.substr(ofDotNet.size());
+
+    for (const bool isBrief : {true, false}) {
+        std::string name = shortHostOf(node.id.name, isBrief);
+        const auto looksAlike = [&](const application::Node& other) {
+            return !other.manifest && other.id != node.id &&
+                   shortHostOf(other.id.name, isBrief) == name;
+        };
+        if (std::ranges::none_of(graph.nodes, looksAlike)) return name;
+    }
+    return node.id.name;
+}
+
+application::Outside serverBehind(const application::Node& node) {
+    const auto* service = node.as<application::Service>();
+    if (!service || !service->selector.empty() || service->ports.empty())
+        return application::Outside::No;
+    return application::outsideServerAt({}, service->ports.front().port, {});
+}
+
+} // namespace maqueta::diagram

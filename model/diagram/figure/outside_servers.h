@@ -1,0 +1,14 @@
+// The name and the shape of a box that stands for a server outside the cluster.
+#pragma once
+
+#include "application/graph.h"
+
+namespace maqueta::diagram {
+
+// An object of the manifests keeps its name. Hosts keep as much of theirs as tells them apart.
+std::string nameOfBox(const application::Node& node, const application::Graph& graph);
+
+// A Service without a selector stands for such a server, and its port says what that is.
+application::Outside serverBehind(const application::Node& node);
+
+} // namespace maqueta::diagram
