@@ -142,13 +142,13 @@ private Q_SLOTS:
     }
 
     void aVariableWithoutAKnownValueNamesItsTarget() {
-        writeIn("zoo/all.yaml", workload("gate", {}, "envFrom: [{secretRef: {name: own}}],") +
-                                    workload("feeder") + workload("vet"));
-        writeIn("zoo/gate/main.js", "get(process.env.FEEDER_SERVICE_URL)\n");
-        writeIn("zoo/vet/Feeder.java", "@FeignClient(name = \"feeder\")\nget(env(GATE_URL))\n");
+        writeIn("park/all.yaml", workload("gate", {}, "envFrom: [{secretRef: {name: own}}],") +
+                                     workload("feeder") + workload("vet"));
+        writeIn("park/gate/main.js", "get(process.env.FEEDER_SERVICE_URL)\n");
+        writeIn("park/vet/Feeder.java", "@FeignClient(name = \"feeder\")\nget(env(GATE_URL))\n");
 
-        draw("--apply zoo --no-state --to zoo.json");
-        QCOMPARE(callsIn("zoo.json"), "gate>feeder?@gate/main.js:1 vet>feeder?@vet/Feeder.java:1");
+        draw("--apply park --no-state --to park.json");
+        QCOMPARE(callsIn("park.json"), "gate>feeder?@gate/main.js:1 vet>feeder?@vet/Feeder.java:1");
     }
 
     void aFindThatAPolicyForbidsIsNoCall() {

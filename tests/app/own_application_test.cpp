@@ -277,7 +277,7 @@ private Q_SLOTS:
     void theOverlayWithTheEntryIsDrawn() {
         if (QStandardPaths::findExecutable("kubectl").isEmpty()) QSKIP("there is no kubectl");
 
-        writeIn("pier/base/all.yaml", workload("web"));
+        writeIn("pier/base/all.yaml", workload("web") + workload("museum"));
         writeIn("pier/base/kustomization.yaml", "resources: [all.yaml]\n");
         writeIn("pier/live/kustomization.yaml", "resources: [../base, door.yaml]\n");
         writeIn("pier/live/door.yaml", R"(
@@ -285,7 +285,7 @@ private Q_SLOTS:
  {host: pier.example, http: {paths: [{path: /, pathType: Prefix,
   backend: {service: {name: web, port: {number: 80}}}}]}},
  {host: old.pier.example, http: {paths: [{path: /, pathType: Prefix,
-  backend: {service: {name: web, port: {number: 80}}}}]}}]}}
+  backend: {service: {name: museum, port: {number: 80}}}}]}}]}}
 )");
 
         draw("--apply pier --no-state --to pier.svg");

@@ -24,7 +24,7 @@ bool sharesGateways(const application::Node& route, const application::Node& oth
            api::Located{*other.manifest}.at("spec.parentRefs").value;
 }
 
-// Otherwise its stores or its monitors are what the application offers.
+// Otherwise monitoring is what the application offers.
 bool hasMorePrograms(const application::Graph& graph) {
     std::size_t programs = 0, monitors = 0;
     for (const application::Node& node : graph.nodes)
@@ -219,8 +219,8 @@ private:
         const bool isStore = application::isKnownStore(*plan.main);
         if (isStore && service.as<application::Service>()->type == "NodePort") return true;
         if (hasSavedEntry(service)) return false;
-        if (isStore || application::isMonitor(*plan.main))
-            return hasManyEntries_ || isAboutPrograms_;
+        if (application::isMonitor(*plan.main)) return hasManyEntries_ || isAboutPrograms_;
+        if (isStore) return hasManyEntries_;
 
         return hasManyEntries_ && std::ranges::any_of(plan.signs, [&](const auto* each) {
                    return isOnWayIn(each->id);
