@@ -5,6 +5,7 @@
 #include "app/cli/headless.h"
 #include "app/input/adapted_manifests.h"
 #include "app/platform/files.h"
+#include "base/strings.h"
 #include "cluster/defaults.h"
 #include "document/side_file_text.h"
 #include "picture/picture.h"
@@ -154,6 +155,42 @@ void warnOfUndefined(manifest::Review& review) {
              {{"kind", kind}, {"version", version}}}));
 }
 
+// Returns false if the object has no such field. `path` is as in "spec.containers[0].requests".
+bool eraseField(base::Json& object, std::string_view path) {
+    base::Json::json_pointer pointer;
+    for (const std::string_view step : base::wordsOf(path, ".[]")) pointer /= std::string(step);
+    if (pointer.empty() || !object.contains(pointer)) return false;
+
+    object[pointer.parent_pointer()].erase(pointer.back());
+    return true;
+}
+
+// Helm and older kubectls pass over such fields, so many manifests have one. Returns the refusals
+// that are thereby mended.
+base::Warnings dropUnknownFields(std::vector<manifest::ManifestObject>& objects,
+                                 const manifest::Review& review) {
+    constexpr std::string_view mark = "unknown field \"";
+    base::Warnings mended;
+    for (std::size_t i = 0; i < review.refused.size(); ++i) {
+        const std::string_view message = review.refused[i].message;
+        if (!message.contains(mark)) continue;
+
+        const ObjectId id = api::idOf(review.refusedObjects.at(i).json);
+        const auto object = std::ranges::find_if(
+            objects, [&](const auto& each) { return api::idOf(each.json) == id; });
+        bool hasChanged = false;
+        for (std::size_t at = message.find(mark); at != message.npos && object != objects.end();
+             at = message.find(mark, at + 1))
+            hasChanged |=
+                eraseField(object->json, base::cut(message.substr(at + mark.size()), '"').first);
+        if (!hasChanged) continue;
+
+        object->text.clear();
+        mended.push_back(review.refused[i]);
+    }
+    return mended;
+}
+
 manifest::Review reviewAdapted(std::vector<manifest::ManifestObject> objects,
                                const store::Root& cluster, api::Version version, bool sorts) {
     const auto written = graphOfObjects(objects);
@@ -162,8 +199,15 @@ manifest::Review reviewAdapted(std::vector<manifest::ManifestObject> objects,
     if (sorts) std::ranges::stable_sort(objects, {}, designOrderOf);
 
     const bool runs = api::ClusterView(cluster.table).get(api::Kind::Namespace, "", "default");
-    manifest::Review review = manifest::review(std::move(objects), runs ? &cluster : nullptr,
-                                               manifest::Definitions::AllKnown, version);
+    const auto reviewAll = [&] {
+        return manifest::review(objects, runs ? &cluster : nullptr, manifest::Definitions::AllKnown,
+                                version);
+    };
+    manifest::Review review = reviewAll();
+    if (const base::Warnings dropped = dropUnknownFields(objects, review); !dropped.empty()) {
+        review = reviewAll();
+        review.warnings.insert(review.warnings.end(), dropped.begin(), dropped.end());
+    }
     review.drawsRefused = review.isDesign = true;
 
     warnOfUndefined(review);

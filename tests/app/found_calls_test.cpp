@@ -328,6 +328,25 @@ private Q_SLOTS:
         QCOMPARE(callsIn("dairy.json"), "ant>churn?@ant/main.js:1");
     }
 
+    void aCacheDoesNotStandForTheDatabase() {
+        writeIn("lab/all.yaml",
+                workload("web", {}, variable("CACHE_ADDR", "$(CACHE_SERVICE_HOST):80")) +
+                    workload("cache", "redis:7") +
+                    workload("db", "postgres:17", "ports: [{containerPort: 5432}],"));
+        writeIn("lab/config/settings.py", "default = 'postgres://localhost:5432/lab'\n");
+
+        draw("--apply lab --no-state --to lab.json");
+        QCOMPARE(callsIn("lab.json"), "web>cache web>db?@config/settings.py:1");
+    }
+
+    void theFoldersOfJavaNameNoWorkload() {
+        writeIn("cup/all.yaml", workload("main") + workload("keys"));
+        writeIn("cup/door/src/main/resources/application.yml", "uri: lb://keys\n");
+
+        draw("--apply cup --no-state --to cup.json");
+        QCOMPARE(callsIn("cup.json"), "");
+    }
+
     void theMembersOfAnOutsideClusterAreOneStore() {
         write("set.yaml",
               workload("ant", {},

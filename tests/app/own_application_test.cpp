@@ -308,6 +308,16 @@ private Q_SLOTS:
         QVERIFY(!ending.errors.contains("without state"));
     }
 
+    void aWorkloadWithAnUnknownFieldStillRuns() {
+        write("slip.yaml", workload("web", {}, "reqests: {cpu: 1},"));
+
+        const Ending ending = draw("--apply slip.yaml --lose worker --to slip.html");
+        QVERIFY2(ending.status == 0 && ending.errors.contains("reqests"),
+                 qPrintable(ending.errors));
+        QVERIFY(read("slip.html").contains("was replaced after"));
+        QVERIFY(start({"run", "--apply", "slip.yaml"}).status != 0);
+    }
+
     void aLossIsNotBlamedForWhatWasDownBefore() {
         const QByteArray refused = workload("db", "redis:7", {}, "runtimeClassName: none,");
         write("half.yaml", refused + workload("web"));

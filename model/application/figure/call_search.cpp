@@ -97,7 +97,8 @@ void CallSearch::read(const std::string& path, std::string_view text) {
         isOfSeveral && (base::contains(text, " image:") || base::contains(text, " build:"));
     FoundCall find{isCompose ? ObjectId() : names_.ownerOf(path), {}, path};
     if (isProgramCode(path)) haveOwnCode_.insert(find.from);
-    if (find.from.empty() && isProgramCode(path)) find.from = names_.onlyProgram();
+    if (find.from.empty() && (isProgramCode(path) || listsLibraries(path)))
+        find.from = names_.onlyProgram();
     if (given_.hasFile(find.from, path.substr(path.rfind('/') + 1))) return;
 
     if (listsLibraries(path)) readLibraries(text, find);
@@ -198,7 +199,7 @@ void CallSearch::readVariables(std::string_view line, const FoundCall& find) {
 
 void CallSearch::readStoreVariable(const FoundCall& find) {
     const bool isKnown = given_.valueOf(find.from, find.key) ||
-                         hasServer(find.from, outsideServerAt({}, 0, find.key));
+                         callsOutside(find.from, outsideServerAt({}, 0, find.key));
     if (isKnown) return;
 
     if (std::optional<FoundCall> call = stores_.callBy(find.from, find.key)) {
@@ -278,8 +279,7 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
 }
 
 // A developer's computer and a Compose file have other names for the same servers.
-ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port,
-                                const ObjectId& caller) const {
+ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port, const ObjectId& caller) {
     const bool isLocal = host == "localhost" || host == "127.0.0.1";
     if (host.ends_with('.') || host.contains(".svc")) host = base::cut(host, '.').first;
     if (!isLocal && host.contains('.')) return {};
@@ -292,8 +292,10 @@ ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port,
     server = *found->second.begin();
     if (server.ns != caller.ns) return {};
     if (const Node& store = *graph_.find(server); isKnownStore(store))
-        return hasServer(caller, isQueue(store) ? Outside::Queue : Outside::Store) ? ObjectId()
-                                                                                   : server;
+        return stores_.callsSuch(caller, productOf(store)) ||
+                       callsOutside(caller, isQueue(store) ? Outside::Queue : Outside::Store)
+                   ? ObjectId()
+                   : server;
 
     if (isRegistry(*graph_.find(server))) return server;
 
@@ -390,6 +392,10 @@ bool CallSearch::hasServer(const ObjectId& caller, Outside what) const {
     for (const auto& [service, workloads] : behind_)
         if (certainCalls_.contains({caller, service}) && std::ranges::any_of(workloads, isSuch))
             return true;
+    return callsOutside(caller, what);
+}
+
+bool CallSearch::callsOutside(const ObjectId& caller, Outside what) const {
     return std::ranges::any_of(graph_.foundCalls, [&](const FoundCall& call) {
         return call.from == caller && call.outside == what;
     });

@@ -38,12 +38,13 @@ private:
     ObjectId targetOfVariable(const ObjectId& caller, const std::string& key) const;
 
     ObjectId serviceAt(std::string_view host, const ObjectId& caller) const;
-    ObjectId workloadAt(std::string_view host, std::int32_t port, const ObjectId& caller) const;
+    ObjectId workloadAt(std::string_view host, std::int32_t port, const ObjectId& caller);
     void readLine(std::string_view line, FoundCall find);
     void readHost(std::string_view host, std::string_view before, std::string_view after,
                   FoundCall find);
     void readOutside(std::string_view line, FoundCall find);
     bool callsAny(const ObjectId& caller) const; // For certain.
+    bool callsOutside(const ObjectId& caller, Outside what) const;
     bool hasServer(const ObjectId& caller, Outside what) const;
     bool isOverridden(const FoundCall& find, std::string_view host) const;
     void addCallOfStore(FoundCall find, const Node& store);

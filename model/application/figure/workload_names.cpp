@@ -151,6 +151,12 @@ ObjectId WorkloadNames::resembling(std::string_view folder) const {
 ObjectId WorkloadNames::ownerOf(std::string_view path) const {
     const auto [top, below] = base::cut(path, '/');
     std::vector<std::string_view> names = base::split(below, '/');
+
+    // Below a Java module's sources, folders are packages, whatever they are called.
+    constexpr std::array<std::string_view, 2> ofJava{"src", "main"};
+    if (const auto sources = std::ranges::search(names, ofJava);
+        sources && sources.end() != names.end())
+        names.erase(sources.begin(), names.end() - 1);
     const std::size_t folders = names.size() - 1;
     names.push_back(base::cut(names.back(), '.').first);
 

@@ -37,6 +37,15 @@ std::string pointerToken(const std::string& key) {
     return (Json::json_pointer() / key).to_string();
 }
 
+// The kubelet gives each pod the address of each Service, as in ORDERS_DB_SERVICE_HOST.
+std::string unknownValueOf(std::string_view variable) {
+    constexpr std::string_view end = "_SERVICE_HOST";
+    if (!variable.ends_with(end) || variable.starts_with("KUBERNETES_")) return "$";
+
+    variable.remove_suffix(end.size());
+    return base::replaced(base::lowerCase(variable), "_", "-");
+}
+
 // Expands $(NAME) as the kubelet does, and ${NAME} and $NAME as a shell does. An unknown one
 // becomes a lone "$", which no host's name has.
 ExpandedText expanded(const ExpandedText& written, const Variables& variables) {
@@ -56,7 +65,9 @@ ExpandedText expanded(const ExpandedText& written, const Variables& variables) {
         const bool fits = closed && known != variables.end() &&
                           known->second.source.origin != EdgeOrigin::Secret &&
                           out.text().size() + known->second.value.text().size() <= longest;
-        out.append(fits ? known->second.value : ExpandedText("$"));
+        const std::string_view name = text.substr(open, end - open);
+        out.append(fits ? known->second.value
+                        : ExpandedText(known == variables.end() ? unknownValueOf(name) : "$"));
         if (closed) text.remove_prefix(end + open);
     }
     out.append(written.substr(written.text().size() - text.size()));

@@ -133,10 +133,10 @@ private:
             if (lacking->isDown() && lacking->id == body.id) body.mark = Element::Mark::Failed;
             const std::string owner = lacking->id == body.id ? "" : lacking->id.name + ": ";
             const std::string lack = sketch_.say(wordsOfLack(*lacking));
-            addBadge(body.box, {owner + lack, lack}, Element::Mark::Failed);
+            addBadge(body, {owner + lack, lack}, Element::Mark::Failed);
         } else if (moved != unit.workloads.end()) {
             body.mark = Element::Mark::Lead;
-            addBadge(body.box,
+            addBadge(body,
                      {sketch_.say({MAQUETA_TEXT("Board", "new on {machine}"),
                                    {{"machine", moved->newMachine}}}),
                       sketch_.say({MAQUETA_TEXT("Board", "new")})},
@@ -186,7 +186,9 @@ private:
     }
 
     // It has the first text that finds a free place, or else the last.
-    void addBadge(Box host, const std::vector<std::string>& texts, Element::Mark mark) {
+    void addBadge(const Element& body, const std::vector<std::string>& texts, Element::Mark mark) {
+        const Box host = body.box;
+        std::string owner = body.id.text(); // Without it, a badge would move on to another box.
         const Label::Style style =
             tinted(figureBold, mark == Element::Mark::Failed ? Tint::Failed : Tint::Lead);
         const std::vector<Box> taken = takenAround(host);
@@ -202,6 +204,7 @@ private:
         const std::size_t badge = sketch_.box(Element::Form::Card, placeOf(shown), shown, mark);
         sketch_.name(badge, style);
         sketch_[badge].isOnTop = true;
+        sketch_[badge].thing = std::move(owner);
     }
 
     void markCall(Connector& line) const {

@@ -152,7 +152,7 @@ double levelOfElement(const diagram::Element& element) {
 Item elementItem(const diagram::Board& board, std::size_t index) {
     const diagram::Element& element = board.elements[index];
     return {.key = toQString("element " + std::to_string(int(element.form)) + element.id.text() +
-                             element.name),
+                             element.name + element.thing),
             .part = partOf(board, element),
             .box = toQt(element.box),
             .level = levelOfElement(element),
