@@ -18,6 +18,7 @@
 #include "app/platform/folders.h"
 #include "app/platform/paths.h"
 #include "app/platform/process.h"
+#include "application/figure/found_calls.h"
 #include "base/bytes/encoding.h"
 #include "base/strings.h"
 #include "base/utf8.h"

@@ -292,10 +292,7 @@ ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port, const 
     server = *found->second.begin();
     if (server.ns != caller.ns) return {};
     if (const Node& store = *graph_.find(server); isKnownStore(store))
-        return stores_.callsSuch(caller, productOf(store)) ||
-                       callsOutside(caller, isQueue(store) ? Outside::Queue : Outside::Store)
-                   ? ObjectId()
-                   : server;
+        return hasOtherServer(caller, store) ? ObjectId() : server;
 
     if (isRegistry(*graph_.find(server))) return server;
 
@@ -393,6 +390,14 @@ bool CallSearch::hasServer(const ObjectId& caller, Outside what) const {
         if (certainCalls_.contains({caller, service}) && std::ranges::any_of(workloads, isSuch))
             return true;
     return callsOutside(caller, what);
+}
+
+// A cache does not take the place of a database.
+bool CallSearch::hasOtherServer(const ObjectId& caller, const Node& store) {
+    const Outside what = isQueue(store) ? Outside::Queue : Outside::Store;
+    const std::string_view product = productOf(store);
+    return hasServer(caller, what) &&
+           (product.empty() || callsOutside(caller, what) || stores_.callsSuch(caller, product));
 }
 
 bool CallSearch::callsOutside(const ObjectId& caller, Outside what) const {

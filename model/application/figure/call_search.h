@@ -46,6 +46,7 @@ private:
     bool callsAny(const ObjectId& caller) const; // For certain.
     bool callsOutside(const ObjectId& caller, Outside what) const;
     bool hasServer(const ObjectId& caller, Outside what) const;
+    bool hasOtherServer(const ObjectId& caller, const Node& store);
     bool isOverridden(const FoundCall& find, std::string_view host) const;
     void addCallOfStore(FoundCall find, const Node& store);
     void add(FoundCall find);
