@@ -161,8 +161,9 @@ bool eraseField(base::Json& object, std::string_view path) {
     for (const std::string_view step : base::wordsOf(path, ".[]")) pointer /= std::string(step);
     if (pointer.empty() || !object.contains(pointer)) return false;
 
-    object[pointer.parent_pointer()].erase(pointer.back());
-    return true;
+    // An unknown field may itself be called "containers[0]".
+    base::Json& holder = object[pointer.parent_pointer()];
+    return holder.is_object() && holder.erase(pointer.back()) > 0;
 }
 
 // Helm and older kubectls pass over such fields, so many manifests have one. Returns the refusals

@@ -316,6 +316,9 @@ private Q_SLOTS:
                  qPrintable(ending.errors));
         QVERIFY(read("slip.html").contains("was replaced after"));
         QVERIFY(start({"run", "--apply", "slip.yaml"}).status != 0);
+
+        write("odd.yaml", workload("web") + workload("odd", {}, {}, "'containers[0]': 1,"));
+        QVERIFY(draw("--apply odd.yaml --to odd.svg").errors.contains("unknown field"));
     }
 
     void aLossIsNotBlamedForWhatWasDownBefore() {
