@@ -67,6 +67,8 @@ struct Candidate {
     bool isWanted = false;
 
     bool isFragment = false; // It needs a Service that only its variants have.
+    std::pair<std::ptrdiff_t, bool> completeness =
+        {}; // storesAndEntry(), which is slow to work out.
 
     void add(const ManifestSource& source) {
         sources.push_back(&source);
@@ -447,12 +449,15 @@ private:
     static void rank(std::vector<Candidate>& candidates, const Folder& parent) {
         std::size_t most = 0;
         for (const Candidate& each : candidates) most = std::max(most, each.workloads.size());
-        for (Candidate& each : candidates) markFragment(each, candidates);
+        for (Candidate& each : candidates) {
+            markFragment(each, candidates);
+            if (candidates.size() > 1) each.completeness = each.storesAndEntry();
+        }
 
         std::ranges::stable_sort(candidates, std::greater(), [&](const Candidate& each) {
             const std::size_t size = each.workloads.size();
             return std::tuple(each.isWanted, 2 * size >= most, !each.isFragment, !each.isBuilt,
-                              each.folder == parent, each.storesAndEntry(),
+                              each.folder == parent, each.completeness,
                               each.folder.filename() == "base",
                               each.isBuilt && lastNameOf(each.folder).starts_with("prod"), size,
                               each.scalingWorkloads());

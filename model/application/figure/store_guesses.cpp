@@ -32,7 +32,7 @@ bool namesNoServer(const api::Located& variable) {
             value.contains("localhost") || value.contains("127.0.0.1"));
 }
 
-// .NET has its address among those of the databases, as ConnectionStrings__EventBus.
+// .NET lists a message bus among its databases, as ConnectionStrings__EventBus.
 bool namesMessageBus(const std::string& key) {
     const std::string lower = base::lowerCase(key);
     return lower.ends_with("bus") || lower.ends_with("__messaging");
@@ -197,8 +197,9 @@ std::vector<FoundCall> callsOfStoreVariables(const Graph& graph) {
     for (const Node& node : graph.nodes) {
         if (!node.as<Workload>() || isKnownStore(node) || isMonitor(node)) continue;
 
+        const std::string_view database = databaseOf(node);
         for (const StoreVariable& variable : storeVariablesOf(node, graph, users))
-            if (const auto call = guesser.callBy(node.id, variable.key, databaseOf(node))) {
+            if (const auto call = guesser.callBy(node.id, variable.key, database)) {
                 found.emplace_back(*call, variable);
                 secretsOfKey[variable.key].insert(variable.secret);
             }
