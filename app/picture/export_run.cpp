@@ -207,6 +207,18 @@ base::Status loseMachine(ExportRun& run, ExportWish& wish) {
                                 : base::Status();
 }
 
+// Manifests alone say nothing of time, so their application runs until its pods are ready.
+bool runsUntilReady(const HeadlessPlan& plan, const ExportWish& wish) {
+    const bool hasOnlyManifests =
+        !plan.toDraw.empty() && plan.file.empty() && plan.script.file.empty();
+    return hasOnlyManifests && (wish.options.subject == cluster::Subject::Application || wish.lose);
+}
+
+// A saved simulation to which nothing is added is exported at the moment that it has.
+bool isOnlySaved(const HeadlessPlan& plan) {
+    return !plan.file.empty() && plan.toDraw.empty() && plan.script.file.empty();
+}
+
 } // namespace
 
 sim::Duration lengthToRun(const HeadlessPlan& plan, const ExportWish& wish, sim::Duration length) {
@@ -219,9 +231,8 @@ sim::Duration lengthToRun(const HeadlessPlan& plan, const ExportWish& wish, sim:
 
 base::Result<ExportRun> runForExport(HeadlessPlan& plan, ExportWish& wish,
                                      std::optional<sim::Duration> length) {
-    const bool applies = !plan.toDraw.empty(), isScripted = !plan.script.file.empty();
-    const bool settles = applies && plan.file.empty() && !isScripted && !length &&
-                         (wish.options.subject == cluster::Subject::Application || wish.lose);
+    const bool settles = runsUntilReady(plan, wish) && !length;
+    const bool runs = !isOnlySaved(plan) || length;
     if (settles && wish.lose) tellOfAssumed(assumeWhatIsLacking(plan));
 
     const bool isDesign = settles && wish.options.isPaperBoard() && !wish.lose;
@@ -234,17 +245,14 @@ base::Result<ExportRun> runForExport(HeadlessPlan& plan, ExportWish& wish,
     if (const base::Status reviewed = reviewForExport(plan, run, wish); !reviewed)
         return reviewed.error();
 
-    if (settles) {
-        if (const base::Status ran = settle(run, plan, wish.applicationFigure()); !ran)
-            return ran.error();
-    } else if (plan.file.empty() || applies || isScripted || length) {
-        if (const base::Status ran = runForLength(length.value_or(usualExportRun), run, plan, wish);
-            !ran)
-            return ran.error();
-    }
+    base::Status ran;
+    if (settles)
+        ran = settle(run, plan, wish.applicationFigure());
+    else if (runs)
+        ran = runForLength(length.value_or(usualExportRun), run, plan, wish);
 
-    if (wish.lose)
-        if (const base::Status lost = loseMachine(run, wish); !lost) return lost.error();
+    if (ran && wish.lose) ran = loseMachine(run, wish);
+    if (!ran) return ran.error();
     return run;
 }
 

@@ -283,13 +283,18 @@ ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port, const 
     const bool isLocal = host == "localhost" || host == "127.0.0.1";
     if (host.ends_with('.') || host.contains(".svc")) host = base::cut(host, '.').first;
     if (!isLocal && host.contains('.')) return {};
-    ObjectId server = isLocal ? ObjectId() : names_.named(host);
-    if (!server.empty()) return server.kind.ends_with("Job") ? ObjectId() : server;
 
+    const ObjectId named = isLocal ? ObjectId() : names_.named(host);
+    if (named.empty()) return listenerAt(port, isLocal, caller);
+    return named.kind.ends_with("Job") ? ObjectId() : named;
+}
+
+// Returns the only workload that listens on the port, if the caller likely means it.
+ObjectId CallSearch::listenerAt(std::int32_t port, bool isLocal, const ObjectId& caller) {
     const auto found = listeners_.find(port);
     if (port == 0 || found == listeners_.end() || found->second.size() != 1) return {};
 
-    server = *found->second.begin();
+    const ObjectId& server = *found->second.begin();
     if (server.ns != caller.ns) return {};
     if (const Node& store = *graph_.find(server); isKnownStore(store))
         return hasOtherServer(caller, store) ? ObjectId() : server;

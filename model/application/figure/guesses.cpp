@@ -332,7 +332,7 @@ std::set<ObjectId> reachedByBrowsers(const Graph& graph, const std::vector<Found
     return reached;
 }
 
-// The others pass requests on only while the authors work on a front end.
+// Such a proxy runs in the pod. That of a build tool runs only on a developer's computer.
 bool configuresProxy(std::string_view file) {
     return file.ends_with(".conf") ||
            std::ranges::any_of(base::wordsOf(".conf. Caddyfile Dockerfile nginx"),

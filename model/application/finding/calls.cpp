@@ -64,7 +64,7 @@ bool isReadyMade(const Node& workload) {
     return isKnownStore(workload) || isMonitor(workload);
 }
 
-// A file has many.
+// A key whose value has several lines is a file with many settings.
 bool hasOneSetting(const Entry& source) {
     const Json& data = api::Located{source.manifest()}.at("data").value;
     return data.size() == 1 && !base::trimmed(api::Located{data.front()}.text()).contains('\n');
