@@ -9,6 +9,7 @@
 #include "base/bytes/encoding.h"
 #include "base/strings.h"
 #include "base/utf8.h"
+#include "manifest/read_file.h"
 
 #include <algorithm>
 
@@ -24,6 +25,8 @@ std::set<std::filesystem::path> plainFilesIn(const std::filesystem::path& kustom
     for (std::filesystem::recursive_directory_iterator entry(kustomization, failed), end;
          !failed && entry != end; entry.increment(failed)) {
         const std::filesystem::path& file = entry->path();
+        if (file.filename() == "overlays") entry.disable_recursion_pending();
+
         const bool isPlain = !entry->is_symlink(failed) &&
                              manifest::kindBeginningWith(file) == manifest::FolderKind::Plain;
         if (isPlain && manifest::endsIn(file, {".yaml", ".yml"}) && mayHoldManifests(file))

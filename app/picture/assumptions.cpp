@@ -3,6 +3,7 @@
 #include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
 #include "api/view/references.h"
+#include "app/console/output.h"
 #include "app/picture/design.h"
 #include "base/strings.h"
 #include "picture/picture.h"
@@ -121,6 +122,79 @@ void letNamedVolumesBind(std::vector<manifest::ManifestObject>& objects) {
     }
 }
 
+// A local volume names a machine of its authors' cluster. A worker takes the place of each.
+void moveLocalVolumes(HeadlessPlan& plan) {
+    std::vector<std::string> workers;
+    for (const cluster::MachineSpec& machine : plan.document.topology.machines)
+        if (machine.servesPods()) workers.push_back(machine.name);
+
+    std::map<std::string, std::size_t> order; // In which the machines are first named.
+    for (manifest::ManifestObject& object : plan.toDraw)
+        for (const api::Located& term : api::Located{object.json}.all(
+                 "spec.nodeAffinity.required.nodeSelectorTerms.matchExpressions")) {
+            const std::vector<api::Located> hosts = term.all("values");
+            if (term.text("key") != "kubernetes.io/hostname" || hosts.empty() || workers.empty() ||
+                base::isAmong(hosts.front().text(), workers))
+                continue;
+
+            const std::size_t nth = order.emplace(hosts.front().text(), order.size()).first->second;
+            object.json[base::Json::json_pointer(hosts.front().pointer)] =
+                workers[nth % workers.size()];
+            object.text.clear();
+        }
+}
+
+// Returns whether the workload asked for labels of a node, or for devices such as a GPU.
+bool dropWishesForNodes(base::Json& workload) {
+    const api::Located pod = api::templateOf(workload).at("spec");
+    std::vector<base::Json::json_pointer> wishes;
+    for (const char* path : {"nodeSelector", "affinity.nodeAffinity"})
+        if (!pod.at(path).value.empty()) wishes.emplace_back(pod.at(path).pointer);
+
+    for (const api::Located& container : api::containersOf(workload))
+        for (const char* path : {"resources.requests", "resources.limits"})
+            for (const api::Located list = container.at(path);
+                 const auto& item : list.value.items())
+                if (item.key().contains('/'))
+                    wishes.push_back(base::Json::json_pointer(list.pointer) / item.key());
+
+    for (const auto& wish : wishes) workload[wish.parent_pointer()].erase(wish.back());
+    return !wishes.empty();
+}
+
+// Returns whether there were any that no machine of the model suits.
+bool freeUnscheduled(const cluster::World& world, std::vector<manifest::ManifestObject>& objects) {
+    const cluster::Picture picture = cluster::pictureOf(world);
+    std::set<api::ObjectId> waiting;
+    for (const cluster::PodPicture& pod : picture.pods)
+        if (pod.machine < 0) waiting.insert({pod.workloadKind, pod.ns, pod.workload});
+
+    bool hasFreed = false;
+    for (manifest::ManifestObject& object : objects) {
+        const api::ObjectId id = api::idOf(object.json);
+        if (!waiting.contains(id) || !dropWishesForNodes(object.json)) continue;
+
+        print(stderr, "%s %s asks for machines that the model lacks, so it may run on any.\n",
+              id.kind.c_str(), id.name.c_str());
+        object.text.clear();
+        hasFreed = true;
+    }
+    return hasFreed;
+}
+
+history::History triedOut(const HeadlessPlan& plan) {
+    HeadlessPlan trial;
+    trial.document = plan.document;
+    trial.configuration = plan.configuration;
+    history::History history = beginHistory(trial).value();
+    trial.review =
+        reviewInOwnOrder(plan.toDraw, history.world().storeRoot(), plan.document.settings.version);
+    trial.objects = trial.review.objects();
+
+    if (runPlan(history, trial, sim::minutes(1))) runUntilSettled(history);
+    return history;
+}
+
 // An image that cannot be pulled is a mistake in the manifests, and stays one.
 std::set<std::string> failingImagesIn(const cluster::World& world) {
     const cluster::Picture picture = cluster::pictureOf(world);
@@ -145,21 +219,15 @@ std::set<std::string> failingImagesIn(const cluster::World& world) {
 
 std::vector<std::string> assumeWhatIsLacking(HeadlessPlan& plan) {
     letNamedVolumesBind(plan.toDraw);
+    moveLocalVolumes(plan);
 
     const std::string provisioner = provisionerFor(plan.toDraw);
     for (const auto& [id, keys] : needsOf(plan.toDraw))
         plan.toDraw.emplace(plan.toDraw.begin())->json = emptyObjectOf(id, keys, provisioner);
     addAttachableDisks(plan.toDraw);
 
-    HeadlessPlan trial;
-    trial.document = plan.document;
-    trial.configuration = plan.configuration;
-    history::History history = beginHistory(trial).value();
-    trial.review =
-        reviewInOwnOrder(plan.toDraw, history.world().storeRoot(), plan.document.settings.version);
-    trial.objects = trial.review.objects();
-    if (!runPlan(history, trial, sim::minutes(1))) return {};
-    runUntilSettled(history);
+    history::History history = triedOut(plan);
+    if (freeUnscheduled(history.world(), plan.toDraw)) history = triedOut(plan);
 
     const std::set<std::string> images = failingImagesIn(history.world());
     plan.document.settings.assumedImages.assign(images.begin(), images.end());

@@ -32,6 +32,41 @@ class FoundCallsTest : public maqueta::tests::RepositoryTest {
     }
 
 private Q_SLOTS:
+    void theSettingsOfOthersAreNotAWorkloadsOwn() {
+        writeIn("gate/k8s/all.yaml",
+                workload("gate") + workload("config-server") + workload("pens", "redis:7"));
+        writeIn("gate/.env.example", "CACHE=redis://pens:80\n");
+        writeIn("gate/config-server/served/ticket-service.properties", "cache=redis://pens:80\n");
+
+        draw("--apply gate --no-state --to gate.json");
+        QCOMPARE(callsIn("gate.json"), QString());
+    }
+
+    void aFolderBelongsToAllThatRunItsImage() {
+        writeIn("mill/k8s/all.yaml", workload("web", "mill-billing:1") +
+                                         workload("relay", "mill-billing:1") + workload("gate") +
+                                         workload("pens", "redis:7"));
+        writeIn("mill/billing/main.py", "cache = connect('redis://pens:80')\n");
+
+        draw("--apply mill --no-state --to mill.json");
+        QCOMPARE(callsIn("mill.json"), "relay>pens?@billing/main.py:1 web>pens?@billing/main.py:1");
+    }
+
+    void aServerWithPoolsIsOneQueue() {
+        write("bus.yaml",
+              workload("web", {}, "env: [{name: BROKER, value: 'bus-kafka-bootstrap:9092'}],") +
+                  R"(---
+{apiVersion: kafka.example.com/v1, kind: Kafka, metadata: {name: bus}, spec: {kafka: {}}}
+---
+{apiVersion: kafka.example.com/v1, kind: KafkaNodePool, metadata: {name: herd}, spec: {replicas: 3}}
+)");
+
+        draw("--apply bus.yaml --no-state --to bus.json");
+        QCOMPARE(callsIn("bus.json"), "web>bus?");
+        draw("--apply bus.yaml --no-state --to bus.svg");
+        QVERIFY(!read("bus.svg").contains(">herd<"));
+    }
+
     void theFolderIsSearchedAndItsValuesAreNotPrinted() {
         writeIn("zoo/k8s/all.yaml",
                 workload("gate") + workload("feeder") + workload("pens", "redis:7"));

@@ -250,7 +250,7 @@ private Q_SLOTS:
         QVERIFY(!figure.contains(">stray<") && figure.contains("Deployment gone"));
     }
 
-    void manyJobsAreCountedAndManyRoutesAreOneBox() {
+    void manyRoutesAreOneBoxAndARedirectIsNone() {
         QByteArray all;
         for (const QByteArray name : {"ant", "bee", "cow", "dog", "eel"})
             all += workload(name) +
@@ -260,18 +260,51 @@ private Q_SLOTS:
                    "}, spec: {parentRefs: [{name: door}], "
                    "rules: [{backendRefs: [{name: " +
                    name + ", port: 80}]}]}}\n";
-        for (const QByteArray name : {"dig", "sow", "mow"})
-            all += "---\n{apiVersion: batch/v1, kind: Job, metadata: {name: " + name +
-                   "}, spec: {template: {spec: {restartPolicy: Never, "
-                   "containers: [{name: c, image: busybox}]}}}}\n";
-        write("many.yaml", all);
-        write("side.yaml", "labels: {mow: Harvest}");
+        write("many.yaml", all + R"(---
+{apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: secure},
+ spec: {parentRefs: [{name: door, sectionName: http}],
+        rules: [{filters: [{type: RequestRedirect, requestRedirect: {scheme: https}}]}]}}
+)");
 
-        draw("--apply many.yaml --no-state --side-file side.yaml --to many.svg");
-        const QByteArray figure = read("many.svg");
-        QCOMPARE(figure.count(">HTTPRoute<"), 1);
-        QVERIFY(figure.contains("2 Jobs") && figure.contains(">Harvest<") &&
-                !figure.contains(">dig<"));
+        draw("--apply many.yaml --no-state --to many.svg");
+        QCOMPARE(read("many.svg").count(">HTTPRoute<"), 1);
+    }
+
+    void jobsAreOnlyCountedWhereTheyDoNotFit() {
+        const auto farm = [](int servers, int jobs) {
+            QByteArray all;
+            for (int i = 0; i < servers; ++i) all += workload(QByteArray("barn") + char('a' + i));
+            for (int i = 0; i < jobs; ++i)
+                all += QByteArray("---\n{apiVersion: batch/v1, kind: Job, metadata: {name: mow") +
+                       char('a' + i) +
+                       "}, spec: {template: {spec: {restartPolicy: Never, "
+                       "containers: [{name: c, image: busybox}]}}}}\n";
+            return all;
+        };
+        write("small.yaml", farm(5, 3));
+        write("large.yaml", farm(24, 22));
+        write("side.yaml", "labels: {mowa: Harvest}");
+
+        draw("--apply small.yaml --no-state --to small.svg");
+        QVERIFY(read("small.svg").contains(">mowc<") && !read("small.svg").contains("Not shown"));
+
+        draw("--apply large.yaml --no-state --page slide --side-file side.yaml --to large.svg");
+        QVERIFY(read("large.svg").contains("Not shown: 21 Jobs"));
+        QVERIFY(read("large.svg").contains(">Harvest<") && !read("large.svg").contains(">mowc<"));
+    }
+
+    void aPathKeepsThePlainTextOfItsGroups() {
+        write("paths.yaml", workload("web") + workload("chat") + R"YAML(---
+{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: door},
+ spec: {rules: [{http: {paths: [
+  {path: '/()(talk)(.*)', pathType: ImplementationSpecific,
+   backend: {service: {name: chat, port: {number: 80}}}},
+  {path: '/shop(/old)?', pathType: ImplementationSpecific,
+   backend: {service: {name: web, port: {number: 80}}}}]}}]}}
+)YAML");
+
+        draw("--apply paths.yaml --no-state --to paths.svg");
+        QVERIFY(read("paths.svg").contains(">/talk<") && read("paths.svg").contains(">/shop<"));
     }
 
     void theOverlayWithTheEntryIsDrawn() {
@@ -306,6 +339,31 @@ private Q_SLOTS:
         QVERIFY2(ending.status == 0, qPrintable(ending.errors));
         QVERIFY(ending.errors.contains("lack the PriorityClass high"));
         QVERIFY(!ending.errors.contains("without state"));
+    }
+
+    void theMachinesOfAnotherClusterAreAssumed() {
+        write("own.yaml",
+              workload("eye", {}, "resources: {limits: {example.com/gpu: 1}},",
+                       "nodeSelector: {pool: fast},") +
+                  workload("web", {}, {}, "nodeSelector: {kubernetes.io/os: linux},") +
+                  workload("db", "redis:7", {},
+                           "volumes: [{name: v, persistentVolumeClaim: {claimName: hay}}],") +
+                  R"(---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: hay},
+ spec: {storageClassName: local, accessModes: [ReadWriteOnce],
+        resources: {requests: {storage: 1Gi}}}}
+---
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: barn},
+ spec: {storageClassName: local, accessModes: [ReadWriteOnce], capacity: {storage: 1Gi},
+        local: {path: /barn}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [
+          {key: kubernetes.io/hostname, operator: In, values: [attic]}]}]}}}}
+)");
+
+        const Ending ending = draw("--apply own.yaml --lose worker --to own.html");
+        QVERIFY2(ending.status == 0 && !ending.errors.contains("without state"),
+                 qPrintable(ending.errors));
+        QCOMPARE(ending.errors.count("asks for machines that the model lacks"), 1);
+        QVERIFY(ending.errors.contains("Deployment eye asks"));
     }
 
     void aWorkloadWithAnUnknownFieldStillRuns() {

@@ -34,18 +34,6 @@ void findMisspeltAccounts(Graph& graph) {
     }
 }
 
-// What a person has corrected or placed keeps its box, whatever the rules below would do.
-bool isCorrected(const ObjectId& id, const SideFile& side) {
-    const auto namesIt = [&](const std::string& name) { return name != "*" && isCalled(id, name); };
-    const auto isOfIt = [&](const auto& correction) { return namesIt(correction.first); };
-    const auto isEnd = [&](const SideFile::Call& call) {
-        return namesIt(call.from) || namesIt(call.to);
-    };
-    return side.layout.boxes.contains(id.text()) || std::ranges::any_of(side.hidden, namesIt) ||
-           std::ranges::any_of(side.labels, isOfIt) || std::ranges::any_of(side.roles, isOfIt) ||
-           std::ranges::any_of(side.groups, isOfIt) || std::ranges::any_of(side.calls, isEnd);
-}
-
 // Names get their namespace, and often a prefix, only when they are deployed. So an address that
 // names no Service likely means the workload that is called so.
 class NamesakeFinder {
@@ -187,22 +175,6 @@ void dropSelectedJobs(Graph& graph, const SideFile& side) {
     });
 }
 
-// Many Jobs that only set the stores up would take more room than the application.
-void dropManyJobs(Graph& graph, const SideFile& side) {
-    constexpr std::ptrdiff_t mostJobs = 2;
-    const auto isJob = [](const Node& node) { return node.id.kind == "Job"; };
-    const auto jobs = std::ranges::count_if(graph.nodes, isJob);
-    if (jobs <= mostJobs || 2 * jobs >= std::ranges::count_if(graph.nodes, &Node::podLabels))
-        return;
-
-    std::set<ObjectId> faulty;
-    for (const Problem& problem : graph.problems)
-        if (problem.certain) faulty.insert(problem.object);
-    graph.hide([&](const Node& node) {
-        return isJob(node) && !faulty.contains(node.id) && !isCorrected(node.id, side);
-    });
-}
-
 // A further port often belongs to a sidecar.
 void noteMainPorts(Graph& graph) {
     std::map<ObjectId, std::set<std::int32_t>> ports;
@@ -241,7 +213,6 @@ Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& sid
     noteMainPorts(graph);
     if (detail != Detail::Full) {
         dropMissingMonitors(graph, side);
-        dropManyJobs(graph, side);
         dropCallsAmongPeers(graph, side);
     }
     addGuessedCalls(graph);

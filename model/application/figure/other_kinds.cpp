@@ -218,9 +218,12 @@ Other factsOfOther(const Node& node) {
 
     const bool isNoted =
         labelsAt(Located{*node.manifest}.at("metadata.annotations")).contains(runsPodsNote);
-    facts.runsPods =
-        !node.id.group.empty() && (isNoted || asksForPods(spec.value) ||
-                                   std::any_of(spec.value.begin(), spec.value.end(), asksForPods));
+    // A server such as a Kafka may leave the number of its pods to pools, which are no parts.
+    const bool isServer = !productIn(node.id.kind).empty();
+    const bool hasPods =
+        !node.id.kind.ends_with("NodePool") &&
+        (asksForPods(spec.value) || std::any_of(spec.value.begin(), spec.value.end(), asksForPods));
+    facts.runsPods = !node.id.group.empty() && (isNoted || isServer || hasPods);
     if (!facts.runsPods) return facts;
     facts.podLabels = labelsAt(spec.at("template.metadata.labels"));
     facts.podLabels.merge(labelsAt(spec.at("podMetadata.labels")));

@@ -88,6 +88,8 @@ struct SideFile {
 
 // Returns whether `name`, in one of the forms that SideFile allows, matches the object.
 bool isCalled(const ObjectId& id, const std::string& name);
+// What a person has corrected or placed keeps its box, whatever a figure would leave out.
+bool isCorrected(const ObjectId& id, const SideFile& side);
 
 // The box where outside requests enter has its own name, because the Service behind it may also get
 // calls from inside the cluster.

@@ -43,18 +43,20 @@ struct StoreVariable {
     std::string secret; // Its name, if the value comes from one.
 };
 
-// Programs may have different names for one key of a Secret, which then names their store.
+// Programs may have different names for one key of a Secret or a ConfigMap, which then names their
+// store.
 StoreVariable storeVariableOf(const api::Located& variable,
                               const std::vector<api::Reference>& secrets) {
     const std::string name = variable.text("name");
     const auto secret = std::ranges::find_if(secrets, [&](const api::Reference& each) {
         return each.source.pointer.starts_with(variable.pointer + '/');
     });
-    if (secret == secrets.end()) return {name, {}};
+    const bool isSecret = secret != secrets.end();
 
-    const std::string key = secret->source.text("key");
+    const std::string key =
+        isSecret ? secret->source.text("key") : variable.text("valueFrom.configMapKeyRef.key");
     const bool namesItToo = std::ranges::none_of(key, base::isLower) && namesStore(key);
-    return {namesItToo && namesStore(name) ? key : name, secret->target.name};
+    return {namesItToo && namesStore(name) ? key : name, isSecret ? secret->target.name : ""};
 }
 
 // A Secret that others take whole too may be meant for them. Keys with a product come first.

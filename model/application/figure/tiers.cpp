@@ -17,8 +17,9 @@ struct RoleRow {
 
 constexpr RoleRow roleTable[] = {
     {Role::Store,
-     "azure-sql-edge cassandra chroma clickhouse clickhouse-server cockroach couchbase couchdb "
-     "dynamodb-local elasticsearch etcd influxdb mariadb mariadb-galera memcached minio mongo "
+     "azure-sql-edge cassandra chroma clickhouse clickhouse-server cockroach cockroachlabs "
+     "couchbase couchdb dynamodb-local elasticsearch etcd influxdb mariadb mariadb-galera "
+     "memcached minio mongo "
      "mongodb mssql/server mssql-server-linux mysql mysql-server neo4j opensearch percona pgvector "
      "postgis postgres postgresql qdrant redis redis-cluster redis-stack redis-stack-server "
      "rustfs solr "

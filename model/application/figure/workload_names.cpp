@@ -110,13 +110,28 @@ void WorkloadNames::addShortNames(const std::vector<const Node*>& workloads) {
              dash = node->id.name.find('-', dash + 1))
             byPrefix[node->id.name.substr(0, dash + 1)].push_back(node);
 
-    for (const auto& [prefix, nodes] : byPrefix)
-        if (2 * nodes.size() >= workloads.size())
-            for (const Node* node : nodes) add(node->id.name.substr(prefix.size()), node->id, 2);
+    for (const auto& [prefix, nodes] : byPrefix) {
+        if (2 * nodes.size() < workloads.size()) continue;
+
+        for (const Node* node : nodes)
+            for (const std::string& name : {node->id.name, imageNameOf(*node->as<Workload>())})
+                if (name.starts_with(prefix)) add(name.substr(prefix.size()), node->id, 2);
+    }
 }
 
 ObjectId WorkloadNames::named(std::string_view name) const {
     return lookUp(name, false);
+}
+
+// A Job is the least typical of those that run one image.
+ObjectId WorkloadNames::onlyOf(std::set<ObjectId> workloads, bool takesTwins) const {
+    if (workloads.empty()) return {};
+
+    const ObjectId first = *std::ranges::min_element(
+        workloads, {}, [](const ObjectId& each) { return each.kind.ends_with("Job"); });
+    if (takesTwins)
+        for (const ObjectId& twin : twinsOf(first)) workloads.erase(twin);
+    return workloads.size() == 1 ? first : ObjectId();
 }
 
 ObjectId WorkloadNames::lookUp(std::string_view name, bool takesTwins) const {
@@ -124,14 +139,7 @@ ObjectId WorkloadNames::lookUp(std::string_view name, bool takesTwins) const {
     for (std::size_t i = 0; i < tables_.size(); ++i) {
         const auto found = tables_.at(i).find(keys.at(i % 2));
         if (found == tables_.at(i).end() || found->first.empty()) continue;
-
-        // A Job is the least typical of those that run one image.
-        std::set<ObjectId> others = found->second;
-        const ObjectId first = *std::ranges::min_element(
-            others, {}, [](const ObjectId& each) { return each.kind.ends_with("Job"); });
-        if (takesTwins)
-            for (const ObjectId& twin : twinsOf(first)) others.erase(twin);
-        if (others.size() == 1) return first;
+        if (ObjectId only = onlyOf(found->second, takesTwins); !only.empty()) return only;
     }
     return {};
 }
@@ -145,7 +153,7 @@ ObjectId WorkloadNames::resembling(std::string_view folder) const {
         if (std::min(stem.size(), own.size()) >= leastLetters &&
             (own.starts_with(stem) || stem.ends_with(own)))
             alike.insert(workloads.begin(), workloads.end());
-    return alike.size() == 1 ? *alike.begin() : ObjectId();
+    return onlyOf(std::move(alike), true);
 }
 
 ObjectId WorkloadNames::ownerOf(std::string_view path) const {
@@ -161,9 +169,10 @@ ObjectId WorkloadNames::ownerOf(std::string_view path) const {
     names.push_back(base::cut(names.back(), '.').first);
 
     // A configuration server has a file for each of the others.
+    const bool mayBeServed =
+        below.contains("config") && (below.ends_with(".yml") || below.ends_with(".properties"));
     if (ObjectId ofFile = named(names.back());
-        !ofFile.empty() && below.contains("config") &&
-        (below.ends_with(".yml") || below.ends_with(".properties")))
+        mayBeServed && (!ofFile.empty() || names.back().ends_with("-service")))
         return ofFile;
 
     // Folders may begin with the application's name, as "shop-app-billing" and "Shop.Billing" do.
@@ -180,6 +189,9 @@ ObjectId WorkloadNames::ownerOf(std::string_view path) const {
         }
     for (std::size_t i = 0; i < std::min<std::size_t>(folders, 2); ++i)
         if (ObjectId owner = resembling(names[i]); !owner.empty()) return owner;
+
+    // The variables at the top are those of all programs.
+    if (below.starts_with(".env") && onlyProgram_.empty()) return {};
 
     // A repository may be called after the whole application, and only resemble one of its parts.
     const ObjectId ofTop = named(top);

@@ -36,6 +36,7 @@ private:
     void add(std::string_view name, const ObjectId& workload, std::size_t firstTable = 0);
     void addShortNames(const std::vector<const Node*>& workloads);
     void addPrograms(const std::vector<const Node*>& workloads);
+    ObjectId onlyOf(std::set<ObjectId> workloads, bool takesTwins) const;
     ObjectId lookUp(std::string_view name, bool takesTwins) const;
     ObjectId resembling(std::string_view folder) const;
 

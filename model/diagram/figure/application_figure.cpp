@@ -55,14 +55,18 @@ ArrangedFigure arrangedAnew(FigureParts figure, const Survey& survey) {
     return {std::move(figure), std::move(arranged)};
 }
 
-// From the fullest figure to the emptiest. Stores are the last to lose their lines. A stage that
-// changes nothing is left out.
+// From the fullest figure to the emptiest. Jobs are the first to go, and stores are the last to
+// lose their lines. A stage that changes nothing is left out.
 std::vector<FigureParts> stagesOf(const FigureParts& whole, const Survey& survey) {
     using enum SharedLines;
+    const FigureParts lasting = withoutManyJobs(whole, survey);
     std::vector<FigureParts> stages;
-    for (const auto& [folds, lines] :
-         {std::pair{false, All}, {false, OfStores}, {true, OfStores}, {true, None}}) {
-        FigureParts figure = simplified(whole, survey, {folds, survey.options().fillsPage, lines});
+    for (const auto& [parts, folds, lines] : {std::tuple{&whole, false, All},
+                                              {&lasting, false, All},
+                                              {&lasting, false, OfStores},
+                                              {&lasting, true, OfStores},
+                                              {&lasting, true, None}}) {
+        FigureParts figure = simplified(*parts, survey, {folds, survey.options().fillsPage, lines});
         if (figure.knowsCalls) frameLoneParts(figure, survey);
 
         const bool isSame = !stages.empty() && stages.back().parts.size() == figure.parts.size() &&
@@ -105,12 +109,10 @@ ArrangedFigure arrangedOnPage(const FigureParts& whole, const Survey& survey) {
     return arrangedAnew(stages.back(), survey);
 }
 
-// A slide has smaller text first, down to 10 pt.
 bool needsGroupsFolded(const ArrangedFigure& all, const LayoutOptions& options) {
-    constexpr double mostShrunk = 1.8;
     const Box& bounds = all.arranged.bounds;
-    const bool shrinks = options.fillsPage && bounds.w <= mostShrunk * options.pageWidth &&
-                         bounds.h <= mostShrunk * options.pageHeight;
+    const bool shrinks = options.fillsPage && bounds.w <= mostShrunkSlide * options.pageWidth &&
+                         bounds.h <= mostShrunkSlide * options.pageHeight;
     return !all.figure.frames.empty() && (options.larger > 1 || (!all.arranged.fits && !shrinks));
 }
 

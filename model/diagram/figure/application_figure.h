@@ -6,6 +6,9 @@
 
 namespace maqueta::diagram {
 
+// A slide's text may shrink from 18 to 10 pt, before its figure gives way.
+inline constexpr double mostShrunkSlide = 1.8;
+
 // Leaves the board as it is when no part would be drawn.
 void drawFigure(const Survey& survey, Board& board);
 

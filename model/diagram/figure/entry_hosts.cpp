@@ -6,8 +6,16 @@
 namespace maqueta::diagram {
 namespace {
 
-// "/log" of the regular expression "/log/(.*)".
+// "/log" of the regular expressions "/log/(.*)" and "/(log)(.*)".
 std::string beginningOf(std::string path) {
+    for (std::size_t open = path.find('('); open != path.npos; open = path.find('(')) {
+        const std::size_t close = path.find_first_of(")(.*+?|[\\$", open + 1);
+        const bool isPlainText = close != path.npos && path[close] == ')' &&
+                                 path.find_first_of("*+?{", close) != close + 1;
+        if (!isPlainText) break;
+        path.erase(close, 1).erase(open, 1);
+    }
+
     if (const std::size_t group = path.find('('); group != std::string::npos)
         path.erase(group > 1 && path[group - 1] == '/' ? group - 1 : group);
     if (path.ends_with("/?")) path.erase(std::max<std::size_t>(path.size() - 2, 1));

@@ -38,10 +38,11 @@ public:
         if (!lone.empty() && tuck(lone, takenBy(layers, corner))) lone.clear();
         addFrame(figure_.sharedTitle, shared);
         addFrame(noCallGroup, lone);
-        if (!figure_.leftOut.empty()) {
+        if (!figure_.omitted.empty()) {
             // No word of a slide may be smaller.
             constexpr Label::Style style{figureName.px, 400, true};
-            out_.words.push_back({{0, y_ + 17}, shortened(figure_.leftOut, style, width_), style});
+            out_.words.push_back(
+                {{0, y_ + 17}, shortened(omissionsText(figure_, survey_), style, width_), style});
             y_ += 26;
         }
         out_.bounds = {0, 0, width_, std::max(y_, out_.frames.empty() ? 0.0 : 1.0)};

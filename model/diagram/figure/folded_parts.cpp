@@ -1,4 +1,5 @@
 // Makes a figure smaller by letting one part stand for several.
+#include "application/figure/side_file.h"
 #include "base/strings.h"
 #include "diagram/figure/parts.h"
 #include "picture/indices.h"
@@ -140,6 +141,32 @@ FigureParts withoutFrames(FigureParts whole) {
     return whole;
 }
 
+FigureParts withoutManyJobs(FigureParts whole, const Survey& survey) {
+    constexpr std::ptrdiff_t mostJobs = 2;
+    const LayoutOptions& options = survey.options();
+    std::vector<bool> jobs;
+    for (const FigurePart& part : whole.parts)
+        jobs.push_back(part.id.kind == "Job" && !part.broken &&
+                       !(options.sideFile && application::isCorrected(part.id, *options.sideFile)));
+
+    const std::ptrdiff_t count = std::ranges::count(jobs, true);
+    const auto runsPods = [](const FigurePart& part) {
+        return part.node && part.node->podLabels();
+    };
+    const bool isAboutJobs = 2 * count >= std::ranges::count_if(whole.parts, runsPods);
+    if (count <= mostJobs || isAboutJobs || options.detail == application::Detail::Full)
+        return whole;
+
+    whole.omitted.insert(std::to_string(count) + " Jobs");
+    eraseParts(whole, jobs);
+    return whole;
+}
+
+std::string omissionsText(const FigureParts& figure, const Survey& survey) {
+    return survey.say({MAQUETA_TEXT("Board", "Not shown: {parts}"),
+                       {{"parts", base::joined(figure.omitted, ", ")}}});
+}
+
 FigureParts withLonePartsFolded(FigureParts whole, std::size_t most, const Survey& survey) {
     std::vector<bool> folded(whole.parts.size());
     std::map<std::pair<FigurePart::Role, bool>, std::vector<std::size_t>> sorts;
@@ -165,7 +192,7 @@ FigureParts withGroupsFolded(const FigureParts& whole, const Survey& survey) {
     FigureParts out{.parts = {},
                     .calls = {},
                     .sharedTitle = whole.sharedTitle,
-                    .leftOut = whole.leftOut,
+                    .omitted = whole.omitted,
                     .shortenedNames = whole.shortenedNames,
                     .knowsCalls = true};
     std::vector<std::size_t> into;

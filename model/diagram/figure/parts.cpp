@@ -24,6 +24,11 @@ bool sharesGateways(const application::Node& route, const application::Node& oth
            api::Located{*other.manifest}.at("spec.parentRefs").value;
 }
 
+bool onlyRedirects(const application::Node& node) {
+    return node.id.kind == "HTTPRoute" &&
+           api::Located{*node.manifest}.all("spec.rules.backendRefs").empty();
+}
+
 // Otherwise monitoring is what the application offers.
 bool hasMorePrograms(const application::Graph& graph) {
     std::size_t programs = 0, monitors = 0;
@@ -122,10 +127,10 @@ private:
     void addPartOf(const Plan& plan) {
         if (!plan.main) return addMissing(plan);
         const application::Node& node = *plan.main;
-        const bool isIdleGateway = node.id.kind == "Gateway" &&
-                                   survey_.from(node.id, EdgeType::Routes).empty() &&
-                                   !hasCertainProblem(plan) && hasPods_ && !hasSavedEntry(node);
-        if (isIdleGateway) return;
+        const bool leadsToNoPart = node.id.kind == "Gateway"
+                                       ? survey_.from(node.id, EdgeType::Routes).empty()
+                                       : onlyRedirects(node);
+        if (leadsToNoPart && !hasCertainProblem(plan) && hasPods_ && !hasSavedEntry(node)) return;
         if (node.as<application::Router>()) return addRouter(plan);
         if (isOpenService(node)) {
             const bool leadsNowhere =

@@ -66,15 +66,16 @@ struct FigureParts {
     std::vector<FigurePart> parts;
     std::vector<FigureCall> calls;
     std::map<std::string, std::string> frames = {}; // The title of each group.
-    std::string sharedTitle = {};    // Title of the frame around hubs and monitoring.
-    std::string leftOut = {};        // "Not shown: …", where the shared parts are omitted.
-    std::string usual = {};          // "Unless marked, each part is …"
-    std::string shortenedNames = {}; // "Names are shown without …"
-    bool knowsCalls = false;         // Enough calls are known to arrange the parts in layers.
-    bool guessesOwnStores = false;   // The call to a database that became an icon is a guess.
-    bool isFolded = false;           // Set by simplified().
-    bool lacksFrames = false;        // Set by withoutFrames().
-    bool sharesVolumes = false;      // A claim has a box, and lines lead to it.
+    std::string sharedTitle = {};       // Title of the frame around hubs and monitoring.
+    std::set<std::string> omitted = {}; // The names of the parts that had no room.
+    std::string usual = {};             // "Unless marked, each part is …"
+    std::string shortenedNames = {};    // "Names are shown without …"
+    bool knowsCalls = false;            // Enough calls are known to arrange the parts in layers.
+    bool guessesOwnStores = false;      // The call to a database that became an icon is a guess.
+    bool isFolded = false;              // Set by simplified().
+    bool omitsShared = false;           // Set by withSharedPartsApart().
+    bool lacksFrames = false;           // Set by withoutFrames().
+    bool sharesVolumes = false;         // A claim has a box, and lines lead to it.
     SharedLines sharedLines = SharedLines::None; // Set by simplified().
 };
 
@@ -129,6 +130,10 @@ struct Simplification {
 };
 FigureParts simplified(FigureParts whole, const Survey& survey, Simplification how);
 FigureParts withoutFrames(FigureParts whole);
+// Only counts the Jobs, where three or more stand beside an application.
+FigureParts withoutManyJobs(FigureParts whole, const Survey& survey);
+// Returns "Not shown: …".
+std::string omissionsText(const FigureParts& figure, const Survey& survey);
 // Keeps `most` unconnected parts of each role, and merges the others into a box "5 more". Broken
 // parts always stay.
 FigureParts withLonePartsFolded(FigureParts whole, std::size_t most, const Survey& survey);

@@ -163,18 +163,15 @@ private:
     // room only for the names of the parts at the foot.
     void leaveOut() {
         std::vector<bool> gone;
-        std::set<std::string> names;
         for (std::size_t p = 0; p < parts_.size(); ++p) {
             const FigurePart& part = parts_[p];
             const bool named = part.atFoot && omitsThem_ && (monitors_[p] || !holdsData(part));
-            if (named) names.insert(part.name);
+            if (named) figure_.omitted.insert(part.name);
+            figure_.omitsShared = figure_.omitsShared || named;
             gone.push_back(named ||
                            (part.role == FigurePart::Role::Missing && part.lacksLines &&
                             !part.isHub && !base::findBy(figure_.calls, &FigureCall::to, p)));
         }
-        if (!names.empty())
-            figure_.leftOut = survey_.say({MAQUETA_TEXT("Board", "Not shown: {parts}"),
-                                           {{"parts", base::joined(names, ", ")}}});
         eraseParts(figure_, gone);
     }
 

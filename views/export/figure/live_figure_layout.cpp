@@ -1,5 +1,6 @@
 #include "views/export/figure/live_figure_layout.h"
 
+#include "diagram/figure/application_figure.h"
 #include "diagram/figure/live_figure.h"
 #include "views/export/figure/figure_frame.h"
 
@@ -55,7 +56,8 @@ Frame liveFigureFrame(const Frame& frame, FigureOptions figure, LiveRoom room) {
 }
 
 bool canBePresented(const diagram::Board& figure) {
-    return figure.bounds.w <= roomOnSlide.x && figure.bounds.h <= roomOnSlide.y;
+    return figure.bounds.w <= diagram::mostShrunkSlide * roomOnSlide.x &&
+           figure.bounds.h <= diagram::mostShrunkSlide * roomOnSlide.y;
 }
 
 std::shared_ptr<const diagram::Board> liveBoardOf(const Frame& still,

@@ -49,7 +49,7 @@ std::set<SavedLayout::Style> styleOfFigure(const FigureParts& figure, Says says)
         if (figure.parts.front().*flag) all.insert(style);
 
     if (figure.isFolded) all.insert(SavedLayout::Style::Folded);
-    if (!figure.leftOut.empty()) all.insert(SavedLayout::Style::NoShared);
+    if (figure.omitsShared) all.insert(SavedLayout::Style::NoShared);
     if (figure.lacksFrames) all.insert(SavedLayout::Style::NoFrames);
     if (figure.sharedLines == SharedLines::All) all.insert(SavedLayout::Style::AllLines);
     if (figure.sharedLines == SharedLines::OfStores) all.insert(SavedLayout::Style::StoreLines);
@@ -123,10 +123,10 @@ public:
         out.bounds = placement_.bounds;
         out.entryPorts = hasEntryPorts();
         out.fits = out.isSaved = true;
-        if (!figure_.leftOut.empty()) {
+        if (!figure_.omitted.empty()) {
             constexpr Label::Style style{figureName.px, 400, true};
             out.words.push_back({{out.bounds.x, out.bounds.bottom() + 36},
-                                 shortened(figure_.leftOut, style, page_.x),
+                                 shortened(omissionsText(figure_, survey_), style, page_.x),
                                  style});
         }
         return out;
@@ -206,6 +206,12 @@ std::optional<FigureParts> partsAsSaved(FigureParts whole, const SavedLayout& sa
     if (std::ranges::none_of(whole.parts,
                              [&](const FigurePart& part) { return part.node && isSaved(part); }))
         return {};
+
+    const auto isSavedJob = [&](const FigurePart& part) {
+        return part.id.kind == "Job" && isSaved(part);
+    };
+    if (std::ranges::none_of(whole.parts, isSavedJob))
+        whole = withoutManyJobs(std::move(whole), survey);
 
     FigureParts figure =
         simplified(std::move(whole), survey,
