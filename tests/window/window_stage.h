@@ -5,6 +5,7 @@
 #include "app/window/main_window.h"
 #include "test_program.h"
 #include "tests/views/places.h"
+#include "views/canvas/canvas_scene.h"
 #include "waiting.h"
 
 #include <QApplication>
@@ -106,7 +107,11 @@ public:
         QTest::keyClick(canvas(), key, modifiers);
     }
     void trigger(std::string_view action) const { window_->registry().action(action)->trigger(); }
-    void settle() const { tests::settle(session()); }
+    void settle() const {
+        tests::settle(session());
+        const auto& scene = *static_cast<const views::CanvasScene*>(canvas()->scene());
+        QVERIFY(waitWhileWorking([&] { return !scene.isArranging(); }));
+    }
     void goTo(sim::Time at) {
         session().seek(at);
         QVERIFY(waitWhileWorking([&] { return picture().now == at; }));

@@ -19,7 +19,7 @@ double BoardZoom::wantedWords() const {
 
 // A smaller board is laid out within one frame, so that a drag shows its result at once.
 bool BoardZoom::isTooLargeToWaitFor() const {
-    constexpr std::size_t mostObjects = 400;
+    constexpr std::size_t mostObjects = 100;
     const Frame& frame = scene_.frame();
     const bool isFigure = frame.options().pageWidth > 0 || frame.options().liveFigure;
     return scene_.look_.isOfWindow() && !isFigure && frame.application &&
