@@ -94,6 +94,8 @@ if(APPLE)
 endif()
 if(MAQUETA_MIMALLOC)
     find_package(mimalloc REQUIRED)
+    add_library(maqueta_huge_pages OBJECT app/platform/allocator/huge_pages.cpp)
+    target_link_libraries(maqueta_huge_pages PRIVATE maqueta_options mimalloc)
 endif()
 # A package runs on systems whose libstdc++ is older than its compiler. Qt keeps the system's, so the two must not
 # see each other's symbols.
@@ -106,8 +108,7 @@ endif()
 function(maqueta_memory target)
     if(MAQUETA_MIMALLOC)
         # mimalloc's own operator new aborts when memory runs out. That of libstdc++ throws, and calls mimalloc's malloc.
-        target_link_libraries(${target} PRIVATE $<$<PLATFORM_ID:Linux>:${cxx_library}> mimalloc)
-        target_sources(${target} PRIVATE ${CMAKE_SOURCE_DIR}/app/platform/allocator/huge_pages.cpp)
+        target_link_libraries(${target} PRIVATE $<$<PLATFORM_ID:Linux>:${cxx_library}> mimalloc maqueta_huge_pages)
     endif()
 endfunction()
 

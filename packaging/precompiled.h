@@ -14,6 +14,8 @@
 #include <vector>
 
 // Nothing calls these functions. clang keeps the templates that they use in the precompiled header.
+// g++ would instantiate them again for each unit.
+#ifdef __clang__
 namespace maqueta::precompiled {
 
 template <class T>
@@ -76,3 +78,4 @@ inline void useShortLiterals() {
 }
 
 } // namespace maqueta::precompiled
+#endif

@@ -4,6 +4,8 @@
 set(sanitized_folders fuzz server session saving)
 # These spend their time in the simulation.
 set(too_long "fuzz/wrong_types|session/(action_commands|captions|drop_preview|lead_ins|lesson|past|reasons|typed_exercises)")
+# These spend most of it there, so only the long set has them.
+set(slow "session/(chart_values|ready_made_clusters|reopened_stories|story)")
 set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
 # Undefined behaviour ends the program with its stack, but without a message. The preset asan has the messages, and
 # also finds the use of a frame that has returned. Both would make this build slower.
@@ -45,11 +47,16 @@ foreach(folder IN LISTS sanitized_folders)
         maqueta_window maqueta_resources maqueta_spanish ${sanitizers})
     target_link_options(${program} PRIVATE LINKER:--allow-multiple-definition)
     foreach(test IN LISTS tests)
+        set(only_in "")
+        if(test MATCHES "^(${slow})$")
+            set(only_in CONFIGURATIONS Long)
+        endif()
         if(test MATCHES "^(${too_long})$" OR NOT test MATCHES "^${folder}/(.*)")
             continue()
         endif()
-        add_test(NAME sanitized/${test} COMMAND ${program} ${CMAKE_MATCH_1})
+        add_test(NAME sanitized/${test} ${only_in} COMMAND ${program} ${CMAKE_MATCH_1})
         set_tests_properties(sanitized/${test} PROPERTIES TIMEOUT 1200 FAIL_REGULAR_EXPRESSION "${ran_nothing}"
+            ENVIRONMENT_MODIFICATION MAQUETA_LONG=unset:
             ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QTEST_FUNCTION_TIMEOUT=1200000;ASAN_OPTIONS=${asan_options}")
     endforeach()
 endforeach()

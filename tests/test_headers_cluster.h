@@ -6,6 +6,7 @@
 #include "picture/picture.h"
 #include "test_headers.h"
 
+#ifdef __clang__
 namespace maqueta::precompiled {
 
 inline void useClusters() {
@@ -14,3 +15,4 @@ inline void useClusters() {
 }
 
 } // namespace maqueta::precompiled
+#endif

@@ -135,9 +135,11 @@ private Q_SLOTS:
 
     void theSecondPressMeetsTheSameButton_data() {
         QTest::addColumn<QString>("story");
-        for (const char* story : {"rest", "scaling", "update", "deleted pod", "drain", "new worker",
-                                  "power cut", "repair", "restore", "visitors", "request"})
-            QTest::newRow(story) << story;
+        QStringList stories{"update", "new worker", "power cut",   "restore",
+                            "rest",   "scaling",    "deleted pod", "drain",
+                            "repair", "visitors",   "request"};
+        stories.resize(tests::quickOrLong<qsizetype>(4, stories.size()));
+        for (const QString& story : stories) QTest::newRow(qPrintable(story)) << story;
     }
     void theSecondPressMeetsTheSameButton() {
         QFETCH(QString, story);

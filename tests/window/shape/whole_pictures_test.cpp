@@ -259,6 +259,7 @@ private Q_SLOTS:
     void everyStepIsWhole_data() {
         QTest::addColumn<QStringList>("chosen");
         QList<QStringList> all = Choices::allPairs();
+        all.resize(tests::quickOrLong<qsizetype>(6, all.size())); // The first have the most pairs.
         // In these, an open record, verdicts or two rows of badges need all of the grid's height.
         for (const char* row : {"1280x720 charts es 6 short", "1366x768 charts en 8 cloud",
                                 "presenting terminal es 8 cloud"})
