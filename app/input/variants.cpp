@@ -306,7 +306,7 @@ Folder examplesFolderOf(const Folder& root, const ManifestSource& source) {
     for (const Folder& name : source.folder.lexically_relative(root)) {
         folder /= name;
         const std::string word = name.string();
-        if (base::isListed(word, "debug doc docs e2e test testdata tests") ||
+        if (base::isListed(word, "debug doc docs e2e old test testdata tests tmp") ||
             word.starts_with("example") || word.starts_with("sample") || word.starts_with("k6") ||
             word.contains("load-test") || word.contains("loadtest"))
             return folder;

@@ -44,26 +44,43 @@ Needs needsOf(const std::vector<manifest::ManifestObject>& objects) {
 }
 
 // The model knows what these two make: a disk for one node, and a share for many.
-std::string provisionerFor(const std::vector<manifest::ManifestObject>& objects) {
-    std::set<api::ObjectId> mounted;
-    bool needsShare = false;
+constexpr const char* ofDisks = "ebs.csi.aws.com";
+constexpr const char* ofShares = "efs.csi.aws.com";
+
+// Returns the claims that several nodes will mount. Pods on one machine can share a disk, but these
+// will be spread.
+std::set<api::ObjectId> sharedClaimsOf(const std::vector<manifest::ManifestObject>& objects) {
+    std::set<api::ObjectId> mounted, shared;
     for (const manifest::ManifestObject& object : objects) {
         const api::Located manifest{object.json};
         for (const api::Located& mode : manifest.all("spec.accessModes"))
-            needsShare |= mode.text() == "ReadWriteMany";
+            if (mode.text() == "ReadWriteMany") shared.insert(api::idOf(object.json));
 
-        // Pods on one machine can share a disk, but these will be spread.
         const base::Json& replicas = manifest.at("spec.replicas").value;
-        for (const api::Located& claim :
-             api::templateOf(object.json).all("spec.volumes.persistentVolumeClaim.claimName"))
-            needsShare |= !mounted.insert({"", api::idOf(object.json).ns, claim.text()}).second ||
-                          (replicas.is_number() && replicas > 1);
+        for (const api::Located& name :
+             api::templateOf(object.json).all("spec.volumes.persistentVolumeClaim.claimName")) {
+            const api::ObjectId claim{"PersistentVolumeClaim", api::idOf(object.json).ns,
+                                      name.text()};
+            if (!mounted.insert(claim).second || (replicas.is_number() && replicas > 1))
+                shared.insert(claim);
+        }
     }
-    return needsShare ? "efs.csi.aws.com" : "ebs.csi.aws.com";
+    return shared;
 }
 
-base::Json emptyObjectOf(const api::ObjectId& id, const std::set<std::string>& keys,
-                         const std::string& provisioner) {
+std::string provisionerOf(const std::string& storageClass,
+                          const std::vector<manifest::ManifestObject>& objects) {
+    const std::set<api::ObjectId> shared = sharedClaimsOf(objects);
+    const auto needsShare = [&](const manifest::ManifestObject& object) {
+        return shared.contains(api::idOf(object.json)) &&
+               api::Located{object.json}.text("spec.storageClassName") == storageClass;
+    };
+    return std::ranges::any_of(objects, needsShare) ? ofShares : ofDisks;
+}
+
+// Returns the new object, which is as empty as it may be.
+base::Json& addStandIn(const api::ObjectId& id, const std::set<std::string>& keys,
+                       std::vector<manifest::ManifestObject>& objects) {
     base::Json json{{"apiVersion", "v1"}, {"kind", id.kind}, {"metadata", {{"name", id.name}}}};
     if (!id.ns.empty()) json["metadata"]["namespace"] = id.ns;
     for (const std::string& key : keys)
@@ -71,12 +88,12 @@ base::Json emptyObjectOf(const api::ObjectId& id, const std::set<std::string>& k
 
     if (id.kind == "StorageClass")
         json.update({{"apiVersion", "storage.k8s.io/v1"},
-                     {"provisioner", provisioner},
+                     {"provisioner", provisionerOf(id.name, objects)},
                      {"volumeBindingMode", "WaitForFirstConsumer"}});
     if (id.kind == "PersistentVolumeClaim")
         json["spec"] = {{"accessModes", {"ReadWriteOnce"}},
                         {"resources", {{"requests", {{"storage", "1Gi"}}}}}};
-    return json;
+    return objects.emplace(objects.begin())->json = std::move(json);
 }
 
 // The model's own class has local disks, which would tie each store to the lost worker. A cloud's
@@ -93,10 +110,23 @@ void addAttachableDisks(std::vector<manifest::ManifestObject>& objects) {
     if (std::ranges::any_of(objects, decidesItself) || std::ranges::none_of(objects, hasClaim))
         return;
 
-    base::Json disks = emptyObjectOf({.kind = "StorageClass", .name = "attachable-disk"}, {},
-                                     provisionerFor(objects));
+    const std::set<api::ObjectId> shared = sharedClaimsOf(objects);
+    bool hasShare = false;
+    for (manifest::ManifestObject& object : objects) {
+        const api::ObjectId id = api::idOf(object.json);
+        const bool hasClass =
+            !api::Located{object.json}.at("spec.storageClassName").value.is_null();
+        if (id.kind != "PersistentVolumeClaim" || !shared.contains(id) || hasClass) continue;
+
+        object.json["spec"]["storageClassName"] = "shared-disk";
+        object.text.clear();
+        hasShare = true;
+    }
+    if (hasShare) addStandIn({.kind = "StorageClass", .name = "shared-disk"}, {}, objects);
+
+    base::Json& disks =
+        addStandIn({.kind = "StorageClass", .name = "attachable-disk"}, {}, objects);
     disks["metadata"]["annotations"]["storageclass.kubernetes.io/is-default-class"] = "true";
-    objects.emplace(objects.begin())->json = std::move(disks);
 }
 
 // A claim that names its volume would wait for ever if that is missing, or if the claim got the
@@ -221,9 +251,7 @@ std::vector<std::string> assumeWhatIsLacking(HeadlessPlan& plan) {
     letNamedVolumesBind(plan.toDraw);
     moveLocalVolumes(plan);
 
-    const std::string provisioner = provisionerFor(plan.toDraw);
-    for (const auto& [id, keys] : needsOf(plan.toDraw))
-        plan.toDraw.emplace(plan.toDraw.begin())->json = emptyObjectOf(id, keys, provisioner);
+    for (const auto& [id, keys] : needsOf(plan.toDraw)) addStandIn(id, keys, plan.toDraw);
     addAttachableDisks(plan.toDraw);
 
     history::History history = triedOut(plan);

@@ -52,6 +52,25 @@ private Q_SLOTS:
         QCOMPARE(callsIn("mill.json"), "relay>pens?@billing/main.py:1 web>pens?@billing/main.py:1");
     }
 
+    void aDatabaseHasNoUseForCopiedSettings() {
+        const QByteArray copied = "env: [{name: BROKER_URL, value: 'redis://pens:80'}],";
+        write("copied.yaml", workload("web", {}, copied) + workload("db", "postgres:17", copied) +
+                                 workload("pens", "redis:7"));
+
+        draw("--apply copied.yaml --no-state --to copied.json");
+        QCOMPARE(callsIn("copied.json"), "web>pens");
+    }
+
+    void anAddressLeadsToItsNamesakeWithoutAService() {
+        const QByteArray pens = workload("pens", "redis:7");
+        write("bare.yaml", workload("web", {}, "env: [{name: CACHE, value: 'redis://pens:80'}],") +
+                               pens.mid(pens.lastIndexOf("---")));
+
+        draw("--apply bare.yaml --no-state --to bare.svg");
+        QCOMPARE(read("bare.svg").count(">pens<"), 1);
+        QVERIFY(!read("bare.svg").contains("not in the manifests"));
+    }
+
     void aServerWithPoolsIsOneQueue() {
         write("bus.yaml",
               workload("web", {}, "env: [{name: BROKER, value: 'bus-kafka-bootstrap:9092'}],") +

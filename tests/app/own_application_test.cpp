@@ -341,6 +341,26 @@ private Q_SLOTS:
         QVERIFY(!ending.errors.contains("without state"));
     }
 
+    void aSharedClaimLeavesTheOthersTheirDisks() {
+        const auto claim = [](const QByteArray& name, const QByteArray& mode) {
+            return "---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: " + name +
+                   "}, spec: {accessModes: [" + mode +
+                   "], resources: {requests: {storage: 1Gi}}}}\n";
+        };
+        const auto storyOf = [&](const QByteArray& mounted) {
+            write("disks.yaml", claim("hay", "ReadWriteOnce") + claim("pond", "ReadWriteMany") +
+                                    workload("db", "redis:7", {},
+                                             "volumes: [{name: v, persistentVolumeClaim: "
+                                             "{claimName: " +
+                                                 mounted + "}}],"));
+            draw("--apply disks.yaml --lose worker --to disks.html");
+            return read("disks.html");
+        };
+
+        QVERIFY(storyOf("hay").contains("is back"));
+        QVERIFY(storyOf("pond").contains("was replaced after"));
+    }
+
     void theMachinesOfAnotherClusterAreAssumed() {
         write("own.yaml",
               workload("eye", {}, "resources: {limits: {example.com/gpu: 1}},",

@@ -49,14 +49,18 @@ public:
         }
     }
 
-    // Returns the Service that a workload means, or an empty id.
+    // Returns the Service that a workload means, or its namesake that has none, or an empty id.
     ObjectId meantBy(const Problem& problem) const {
         const ObjectId& asked = problem.target;
         if (problem.kind != Problem::Kind::Service || problem.certain ||
             !graph_.find(problem.object)->podLabels())
             return {};
 
-        const auto named = services_.find(workloadCalled(asked.name));
+        const ObjectId workload = workloadCalled(asked.name);
+        const auto named = services_.find(workload);
+        if (named == services_.end() && workload.name == asked.name && workload.ns == asked.ns)
+            return workload;
+
         const ObjectId service =
             named == services_.end() ? ObjectId{"Service", "default", asked.name} : named->second;
         const bool isElsewhere = service.ns != asked.ns && chosenNamespaces_.contains(service.ns) &&
@@ -135,6 +139,21 @@ void dropCallsAmongPeers(Graph& graph, const SideFile& side) {
         [&](const Node& node) { return isOfPeers[node.id] && !isCorrected(node.id, side); });
 }
 
+// A database's own image has no use for the settings of its application, which tools copy to it.
+void dropCallsOfDatabases(Graph& graph) {
+    std::map<ObjectId, std::string_view> products;
+    for (const Node& node : graph.nodes)
+        if (node.as<Workload>() && isKnownStore(node)) products[node.id] = productOf(node);
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Selects) products[edge.from] = products[edge.to];
+
+    std::erase_if(graph.edges, [&](const Edge& call) {
+        const std::string_view own = products[call.from], other = products[call.to];
+        return call.type == EdgeType::Calls && call.origin == EdgeOrigin::Variable &&
+               isDatabase(own) && base::isListed(other, "kafka rabbitmq redis");
+    });
+}
+
 // Programs have the address of a tracer, whether or not the cluster has one.
 void dropMissingMonitors(Graph& graph, const SideFile& side) {
     std::erase_if(graph.problems, [&](const Problem& problem) {
@@ -211,6 +230,7 @@ Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& sid
     if (detail != Detail::Full) dropSelectedJobs(graph, side);
     followAddressesToNamesakes(graph, side);
     noteMainPorts(graph);
+    dropCallsOfDatabases(graph);
     if (detail != Detail::Full) {
         dropMissingMonitors(graph, side);
         dropCallsAmongPeers(graph, side);

@@ -157,7 +157,8 @@ FigureParts withoutManyJobs(FigureParts whole, const Survey& survey) {
     if (count <= mostJobs || isAboutJobs || options.detail == application::Detail::Full)
         return whole;
 
-    whole.omitted.insert(std::to_string(count) + " Jobs");
+    // A page counts them in its footer, which a slide lacks.
+    if (options.fillsPage) whole.omitted.insert(std::to_string(count) + " Jobs");
     eraseParts(whole, jobs);
     return whole;
 }
