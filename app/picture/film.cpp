@@ -133,16 +133,31 @@ views::Caption openingOf(const FilmOptions& film, const views::Frame& frame) {
 }
 
 // Below a step it says what that means for the application, in place of why Kubernetes does it.
-views::Caption applicationCaption(const FilmOptions& film, const views::Frame& frame,
-                                  const diagram::Board& figure, const views::Caption& before) {
-    // A later action must not open the film again.
-    if (isBeforeFirstStep(frame)) return before.bold.isEmpty() ? openingOf(film, frame) : before;
+class ApplicationCaptions {
+public:
+    explicit ApplicationCaptions(const FilmOptions& film) : film_(film) {}
 
-    views::Caption caption = frame.caption;
-    if (!isConcluded(frame))
-        caption.rest = views::sentenceText(diagram::harmIn(figure, *frame.picture));
-    return caption;
-}
+    // The frames must come in their order.
+    views::Caption of(const views::Frame& frame, const diagram::Board& figure) {
+        // A later action must not open the film again, or begin with step 1.
+        if (isBeforeFirstStep(frame)) return last_.bold.isEmpty() ? openingOf(film_, frame) : last_;
+
+        last_ = frame.caption;
+        if (frame.story->action->at < film_.laterAction)
+            earlierSteps_ = std::max(earlierSteps_, last_.beat);
+        else if (last_.beat > 0)
+            last_.beat += earlierSteps_;
+
+        if (!isConcluded(frame))
+            last_.rest = views::sentenceText(diagram::harmIn(figure, *frame.picture));
+        return last_;
+    }
+
+private:
+    const FilmOptions& film_;
+    views::Caption last_;
+    int earlierSteps_ = 0;
+};
 
 double movieTimeAt(const std::vector<double>& times, double filmMs) {
     const double place = std::max(0.0, filmMs / paceMs);
@@ -267,7 +282,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     options.stock = &stock;
     std::unique_ptr<views::FilmWriter> writer;
     QImage last;
-    views::Caption told;
+    ApplicationCaptions captions(film);
     views::Transition transition;
     const int frames = std::max(1, int(std::lround(wholeMs / frameMs)));
     for (int i = 0; i < frames; ++i) {
@@ -275,8 +290,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
         const double movie = movieTimeAt(times, i * frameMs - hold);
         player.scrub(std::min(movie, end));
         views::Frame frame = player.moment()->frame;
-        if (tellsOfApplication)
-            frame.caption = told = applicationCaption(film, frame, *options.liveBoard, told);
+        if (tellsOfApplication) frame.caption = captions.of(frame, *options.liveBoard);
         frame.settled = movie > end;
         frame.isOfVideo = format != views::PictureFormat::Gif;
         if (options.size.isEmpty()) options.size = views::sizeOf(frame, options);
