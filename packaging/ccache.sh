@@ -6,8 +6,8 @@ for argument; do
     case $argument in *.gch) rm -f "$argument" ;; esac
 done
 
-# The compiler touches much memory, and takes less time when it gets that in huge pages.
-export GLIBC_TUNABLES=glibc.malloc.hugetlb=1
+# shellcheck source=packaging/compiler_memory.sh
+. "${0%/*}/compiler_memory.sh"
 
 # Without this sloppiness ccache refuses every call that uses a precompiled header. In depend mode it does not run the
 # preprocessor before each compilation that it has not seen. Unity files hold absolute paths, so a second checkout

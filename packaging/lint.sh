@@ -42,6 +42,7 @@ clang=$(dirname "$(realpath "$tidy")")/clang++
 cmake --fresh --preset tidy -DCMAKE_CXX_COMPILER="$clang" -DCMAKE_CXX_FLAGS=-Wno-deprecated-declarations
 
 findings=build/tidy/findings.log
+. packaging/compiler_memory.sh
 
 # The sources for Windows are in no build here. They are read as one unit, which may see no header of Linux.
 # Qt's headers serve every system.
@@ -63,7 +64,7 @@ say "$tidy"
 ninja -C build/tidy -t targets all | sed -n 's/^\(.*\.pch\): .*/\1/p' | xargs ninja -C build/tidy --quiet autogen
 sed -n 's/^ *"file": "\(.*\)".*/\1/p' build/tidy/compile_commands.json | sort -u |
     grep -vE '/(planted|storm_planted\.dir|\.rcc|embedded|[a-z_]*_autogen)/|/cmake_pch\.' |
-    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 xargs -d '\n' -n 1 -P 2 "$tidy" --quiet -p build/tidy >>$findings 2>>build/tidy/counts.log ||
+    xargs -d '\n' -n 1 -P 2 "$tidy" --quiet -p build/tidy >>$findings 2>>build/tidy/counts.log ||
     found=1
 grep -A 8 'error: ' $findings || true
 

@@ -152,7 +152,7 @@ if(MAQUETA_GUI)
         target_link_libraries(${program} PRIVATE maqueta_spanish)
         add_dependencies(${program} maqueta)
     endforeach()
-    add_test(NAME window/labels_200 COMMAND window_tests labels)
+    add_test(NAME window/labels_200 CONFIGURATIONS Long COMMAND window_tests labels)
     add_test(NAME window/whole_pictures_200 COMMAND window_tests whole_pictures everyTextStandsOutInBothThemes)
     set_tests_properties(window/labels_200 window/whole_pictures_200 PROPERTIES
         ENVIRONMENT "QT_QPA_PLATFORM=offscreen;QT_SCALE_FACTOR=2"

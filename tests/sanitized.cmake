@@ -5,7 +5,9 @@ set(sanitized_folders fuzz server session saving)
 # These spend their time in the simulation.
 set(too_long "fuzz/wrong_types|session/(action_commands|captions|drop_preview|lead_ins|lesson|past|reasons|typed_exercises)")
 # These spend most of it there, so only the long set has them.
-set(slow "session/(chart_values|ready_made_clusters|reopened_stories|story)")
+set(slow building chart_values edits explain_once film_story leases player ready_made_clusters reopened_stories story
+    student typed_clock)
+list(TRANSFORM slow PREPEND session/)
 set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
 # Undefined behaviour ends the program with its stack, but without a message. The preset asan has the messages, and
 # also finds the use of a frame that has returned. Both would make this build slower.
@@ -48,7 +50,7 @@ foreach(folder IN LISTS sanitized_folders)
     target_link_options(${program} PRIVATE LINKER:--allow-multiple-definition)
     foreach(test IN LISTS tests)
         set(only_in "")
-        if(test MATCHES "^(${slow})$")
+        if(test IN_LIST slow)
             set(only_in CONFIGURATIONS Long)
         endif()
         if(test MATCHES "^(${too_long})$" OR NOT test MATCHES "^${folder}/(.*)")

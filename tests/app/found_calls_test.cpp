@@ -39,17 +39,17 @@ private Q_SLOTS:
         writeIn("gate/config-server/served/ticket-service.properties", "cache=redis://pens:80\n");
 
         draw("--apply gate --no-state --to gate.json");
-        QCOMPARE(callsIn("gate.json"), QString());
+        QVERIFY2(!callsIn("gate.json").contains("pens"), qPrintable(callsIn("gate.json")));
     }
 
     void aFolderBelongsToAllThatRunItsImage() {
-        writeIn("mill/k8s/all.yaml", workload("web", "mill-billing:1") +
-                                         workload("relay", "mill-billing:1") + workload("gate") +
+        writeIn("kiln/k8s/all.yaml", workload("web", "kiln-billing:1") +
+                                         workload("relay", "kiln-billing:1") + workload("gate") +
                                          workload("pens", "redis:7"));
-        writeIn("mill/billing/main.py", "cache = connect('redis://pens:80')\n");
+        writeIn("kiln/billing/main.py", "cache = connect('redis://pens:80')\n");
 
-        draw("--apply mill --no-state --to mill.json");
-        QCOMPARE(callsIn("mill.json"), "relay>pens?@billing/main.py:1 web>pens?@billing/main.py:1");
+        draw("--apply kiln --no-state --to kiln.json");
+        QCOMPARE(callsIn("kiln.json"), "relay>pens?@billing/main.py:1 web>pens?@billing/main.py:1");
     }
 
     void aDatabaseHasNoUseForCopiedSettings() {

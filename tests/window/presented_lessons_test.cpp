@@ -70,15 +70,15 @@ class PresentedLessonsTest : public tests::WordChecks {
             complain("several things move: " + frame.caption.bold);
     }
 
-    static void addCourse(bool withExercises) {
+    static void addCourse(bool withExercises, const QStringList& languages) {
         QTest::addColumn<QString>("id");
         QTest::addColumn<QString>("language");
-        for (const char* language : {"en", "es"})
+        for (const QString& language : languages)
             for (const app::Chapter& chapter : app::builtInCourse().chapters)
                 for (const app::CourseEntry& entry : chapter.entries)
                     if (withExercises || !entry.exercise)
-                        QTest::addRow("%s %s", entry.name.c_str(), language)
-                            << QString::fromStdString(entry.name) << QString(language);
+                        QTest::addRow("%s %s", entry.name.c_str(), qPrintable(language))
+                            << QString::fromStdString(entry.name) << language;
     }
 
     static QStringList notesOn(const lessons::Lesson& lesson) {
@@ -102,7 +102,10 @@ private Q_SLOTS:
     }
     void cleanupTestCase() { stage_.close(); }
 
-    void everyWordCanBeRead_data() { addCourse(false); }
+    // Spanish has the longer words.
+    void everyWordCanBeRead_data() {
+        addCourse(false, tests::quickOrLong<QStringList>({"es"}, {"en", "es"}));
+    }
     void everyWordCanBeRead() {
         QFETCH(QString, id);
         QFETCH(QString, language);
@@ -126,7 +129,7 @@ private Q_SLOTS:
         QVERIFY2(wrong_.isEmpty(), qPrintable("\n  " + wrong_.join("\n  ")));
     }
 
-    void everyStepShowsWhatItSays_data() { addCourse(true); }
+    void everyStepShowsWhatItSays_data() { addCourse(true, {"en", "es"}); }
     void everyStepShowsWhatItSays() {
         QFETCH(QString, id);
         QFETCH(QString, language);
