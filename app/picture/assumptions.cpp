@@ -114,9 +114,9 @@ void addAttachableDisks(std::vector<manifest::ManifestObject>& objects) {
     bool hasShare = false;
     for (manifest::ManifestObject& object : objects) {
         const api::ObjectId id = api::idOf(object.json);
-        const bool hasClass =
-            !api::Located{object.json}.at("spec.storageClassName").value.is_null();
-        if (id.kind != "PersistentVolumeClaim" || !shared.contains(id) || hasClass) continue;
+        const base::Json& spec = api::Located{object.json}.at("spec").value;
+        const bool lacksClass = spec.is_object() && !spec.contains("storageClassName");
+        if (id.kind != "PersistentVolumeClaim" || !shared.contains(id) || !lacksClass) continue;
 
         object.json["spec"]["storageClassName"] = "shared-disk";
         object.text.clear();
