@@ -42,6 +42,18 @@ private Q_SLOTS:
         QVERIFY2(!callsIn("gate.json").contains("pens"), qPrintable(callsIn("gate.json")));
     }
 
+    void onlyPrometheusScrapesWhatItsSettingsName() {
+        writeIn("watch/k8s/all.yaml", workload("web") + workload("loki", "grafana/loki:3") +
+                                          workload("grafana", "grafana/grafana:12") +
+                                          workload("prometheus", "prom/prometheus:v3"));
+        writeIn("watch/grafana/prometheus/jobs.yml",
+                "global: {}\nscrape_configs:\n- targets: ['web:80']\n");
+        writeIn("watch/promtail/jobs.yml", "url: http://loki:80\nscrape_configs: []\n");
+
+        draw("--apply watch --no-state --to watch.json");
+        QCOMPARE(callsIn("watch.json"), "prometheus>web?@grafana/prometheus/jobs.yml:3");
+    }
+
     void aFolderBelongsToAllThatRunItsImage() {
         writeIn("kiln/k8s/all.yaml", workload("web", "kiln-billing:1") +
                                          workload("relay", "kiln-billing:1") + workload("gate") +

@@ -96,7 +96,9 @@ void CallSearch::read(const std::string& path, std::string_view text) {
     const bool isCompose =
         isOfSeveral && (base::contains(text, " image:") || base::contains(text, " build:"));
     FoundCall find{isCompose ? ObjectId() : names_.ownerOf(path), {}, path};
-    if (!isManifest && text.contains("\nscrape_configs:")) find.from = names_.named("prometheus");
+    // Its settings often lie in the folder of another monitor.
+    if (path.contains("prometheus") && text.contains("\nscrape_configs:"))
+        find.from = names_.named("prometheus");
     if (isProgramCode(path)) haveOwnCode_.insert(find.from);
     if (find.from.empty() && (isProgramCode(path) || listsLibraries(path)))
         find.from = names_.onlyProgram();
