@@ -37,6 +37,12 @@ bool namesFeignClient(std::string_view before) {
            std::ranges::count(before, '"') == 1 && !before.contains("contextid");
 }
 
+// It starts other programs too, in whichever folder it lies.
+bool isComposeFile(std::string_view text) {
+    const bool isOfSeveral = text.starts_with("services:") || text.contains("\nservices:");
+    return isOfSeveral && (text.contains(" image:") || text.contains(" build:"));
+}
+
 bool isCustomVersion(std::string_view apiVersion) {
     const std::string_view group = base::cut(apiVersion, '/').first;
     return base::contains(group, '.') && !group.ends_with(".k8s.io");
@@ -88,20 +94,22 @@ ObjectId CallSearch::serviceAt(std::string_view host, const ObjectId& caller) co
     return found;
 }
 
-void CallSearch::read(const std::string& path, std::string_view text) {
-    const bool isManifest =
-        base::contains(text, "apiVersion:") && base::contains(text, "\nmetadata:");
-    // A Compose file starts other programs too, in whichever folder it lies.
-    const bool isOfSeveral = text.starts_with("services:") || base::contains(text, "\nservices:");
-    const bool isCompose =
-        isOfSeveral && (base::contains(text, " image:") || base::contains(text, " build:"));
-    FoundCall find{isCompose ? ObjectId() : names_.ownerOf(path), {}, path};
+// Returns the workload whose file it is, or an empty id.
+ObjectId CallSearch::ownerOf(const std::string& path, std::string_view text) const {
+    if (isComposeFile(text)) return {};
+
     // Its settings often lie in the folder of another monitor.
-    if (path.contains("prometheus") && text.contains("\nscrape_configs:"))
-        find.from = names_.named("prometheus");
+    const bool isOfPrometheus = path.contains("prometheus") && text.contains("\nscrape_configs:");
+    return isOfPrometheus ? names_.named("prometheus") : names_.ownerOf(path);
+}
+
+void CallSearch::read(const std::string& path, std::string_view text) {
+    const bool isManifest = text.contains("apiVersion:") && text.contains("\nmetadata:");
+    const bool isOfProgram = isProgramCode(path) || listsLibraries(path);
+
+    FoundCall find{ownerOf(path, text), {}, path};
     if (isProgramCode(path)) haveOwnCode_.insert(find.from);
-    if (find.from.empty() && (isProgramCode(path) || listsLibraries(path)))
-        find.from = names_.onlyProgram();
+    if (find.from.empty() && isOfProgram) find.from = names_.onlyProgram();
     if (given_.hasFile(find.from, path.substr(path.rfind('/') + 1))) return;
 
     if (listsLibraries(path)) readLibraries(text, find);

@@ -27,6 +27,7 @@ public:
     std::vector<FoundCall> decidedKeys() const { return shared_.decidedKeys(); }
 
 private:
+    ObjectId ownerOf(const std::string& path, std::string_view text) const;
     void readText(std::string_view text, FoundCall find);
     void readLibraries(std::string_view text, FoundCall find);
     void readClient(std::string_view product, bool hasOwnDatabase, FoundCall find);
