@@ -207,11 +207,8 @@ std::optional<FigureParts> partsAsSaved(FigureParts whole, const SavedLayout& sa
                              [&](const FigurePart& part) { return part.node && isSaved(part); }))
         return {};
 
-    const auto isSavedJob = [&](const FigurePart& part) {
-        return part.id.kind == "Job" && isSaved(part);
-    };
-    if (std::ranges::none_of(whole.parts, isSavedJob))
-        whole = withoutManyJobs(std::move(whole), survey);
+    // The Jobs with a box in the side file stay. The window's arrangement has a place for all.
+    if (survey.options().arrangement.empty()) whole = withoutManyJobs(std::move(whole), survey);
 
     FigureParts figure =
         simplified(std::move(whole), survey,
