@@ -42,6 +42,17 @@ private Q_SLOTS:
         QVERIFY(!transition.isRunning());
     }
 
+    void aPartThatRestsAboveAGlidingOneTakesItsClicks() {
+        views::Transition transition;
+        const views::DrawnPart above = card("b", {260, 0}), moved = card("a", {400, 0});
+        transition.follow({card("a", {0, 0}), above}, 0, Mode::Moves);
+        transition.follow({moved, above}, 0, Mode::Moves);
+        transition.follow({moved, above}, half, Mode::Cuts);
+
+        QCOMPARE(transition.movingPartAt({250, 30}), moved.part);
+        QVERIFY(!transition.movingPartAt({270, 30}));
+    }
+
     void aBarFills() {
         const views::DrawnPart low = card("a", {}, 20), high = card("a", {}, 80);
         const views::DrawnPart halfway = views::blend(&low, &high, 0.5, false);

@@ -110,6 +110,7 @@ class FaultsTest : public QObject {
     // It is there: as the fault that its act makes, with one badge on what it hits.
     void checkBroken(const Row& row) {
         QTRY_VERIFY2_WITH_TIMEOUT(faults() == 1, row.item, waitMs);
+        stage_.settle(); // The window may still show the badge of the last fault.
         const cluster::FaultPicture& fault = stage_.picture().faults[0];
         if (const auto* inject = std::get_if<cluster::InjectFault>(&row.act)) {
             QVERIFY2(fault.kind == inject->fault.kind, row.item);
@@ -146,6 +147,7 @@ class FaultsTest : public QObject {
     // It is there, and its badge is on the way between the two: on neither of them.
     void checkWay(const cluster::Fault& wanted) {
         QTRY_COMPARE_WITH_TIMEOUT(faults(), 1U, waitMs);
+        stage_.settle();
         const cluster::FaultPicture& fault = stage_.picture().faults[0];
         QVERIFY(fault.heal == cluster::Intervention(cluster::HealFault{wanted}));
         QCOMPARE(fault.oneWay, wanted.oneWay);
@@ -356,6 +358,7 @@ private Q_SLOTS:
             clickX();
             checkHealed(info.name.data());
             undoAll();
+            if (QTest::currentTestFailed()) return;
             if (info.kind != FaultKind::Latency && info.kind != FaultKind::Bandwidth) continue;
             // On one of two that are selected: these two, and the usual amount.
             stage_.canvas()->select(both);

@@ -237,16 +237,19 @@ void Transition::rebase(const QTransform& change) {
     }
 }
 
+// A part that rests above a gliding one hides it, as a badge does on the network.
 Part Transition::movingPartAt(QPointF at) const {
+    const auto glides = [](const Track& track) {
+        return track.began && track.from && track.from->box != track.to.box;
+    };
+
     const Track* top = nullptr;
     for (const auto& [key, track] : tracks_) {
-        const bool glides =
-            track.began && !track.goes && track.from && track.from->box != track.to.box;
-        if (glides && track.to.part && track.shownBox.contains(at) &&
-            (!top || track.place > top->place))
+        const QRectF& box = glides(track) ? track.shownBox : track.to.box;
+        if (!track.goes && track.to.part && box.contains(at) && (!top || track.place > top->place))
             top = &track;
     }
-    return top ? top->to.part : Part();
+    return top && glides(*top) ? top->to.part : Part();
 }
 
 } // namespace maqueta::views
