@@ -14,6 +14,7 @@ namespace maqueta::views {
 namespace {
 
 constexpr double frameTitleHeight = 32;
+constexpr QMarginsF imageMargins(4, 4, 4, 4);
 
 QString obstacleText(Obstacle obstacle) {
     return obstacle == Obstacle::Unit ? DropText::tr("There is no room for it here")
@@ -141,13 +142,13 @@ bool UnitMover::move(const QMouseEvent& event) {
 }
 
 bool UnitMover::release(const QMouseEvent&) {
-    const bool moved = busy();
+    const bool wasDrag = busy();
     if (wires())
         edits_.send(finishAiming());
-    else if (moved)
+    else if (wasDrag)
         finish(shift_);
     cancel();
-    return moved;
+    return wasDrag;
 }
 
 bool UnitMover::key(const QKeyEvent& event) {
@@ -180,8 +181,17 @@ void UnitMover::finish(QPointF shift) {
         if (moving_.contains(key)) moves.append({toQString(key), toQt(at) + shift});
     for (const auto& [key, at] : CardMoves(moves))
         moves.append({toQString(movedKeyOf(key.toStdString())), at});
+    if (busy() && scene().isBoardLarge()) dropped_ = moved();
     image_ = {};
     edits_.moveUnits(moves);
+}
+
+bool UnitMover::awaitsBoard() const {
+    const auto isInOldPlace = [&](const diagram::Unit& unit) {
+        return toQt(unit.box) == dropped_->boxes.front();
+    };
+    return dropped_ && scene().board() && scene().isArranging() &&
+           std::ranges::any_of(scene().board()->units, isInOldPlace);
 }
 
 void UnitMover::cancel() {
@@ -195,25 +205,44 @@ void UnitMover::follow() {
             return !board || !board->places.contains(key);
         }))
         cancel();
+    if (!awaitsBoard()) dropped_.reset();
     AimingTool::follow();
 }
 
-void UnitMover::drawScene(Drawing& d) const {
-    if (!busy()) return;
-    const std::vector<QRectF> all = boxes();
-    const bool free = obstacle_ == Obstacle::None;
-    for (const QRectF& box : all) d.box(box.adjusted(-2, -2, 2, 2), 8, d.look()(Tone::Canvas, 0.7));
-    if (wires()) return AimingTool::drawScene(d);
-    const double ratio = image_.devicePixelRatio();
-    for (const QRectF& box : all) {
-        const QRectF there = box.translated(inScene(shift_)).adjusted(-4, -4, 4, 4);
-        const QRectF source =
-            (toImage_ * QTransform::fromScale(ratio, ratio)).mapRect(box.adjusted(-4, -4, 4, 4));
-        d.painter().setOpacity(free ? 1 : 0.6);
-        d.painter().drawPixmap(there, image_, QRectF(source.toRect()));
-        d.painter().setOpacity(1);
-        d.box(there, 8, {}, d(free ? Tone::Leader : Tone::Failed), 2 / view().zoom(), Qt::DashLine);
+void UnitMover::Moved::dimOldPlaces(Drawing& d, double opacity) const {
+    for (const QRectF& box : boxes)
+        d.box(box.adjusted(-2, -2, 2, 2), 8, d.look()(Tone::Canvas, opacity));
+}
+
+void UnitMover::Moved::draw(Drawing& d, double opacity) const {
+    const double ratio = image.devicePixelRatio();
+    const QTransform toPixels = toImage * QTransform::fromScale(ratio, ratio);
+
+    d.painter().setOpacity(opacity);
+    for (const QRectF& box : boxes) {
+        const QRectF around = box + imageMargins;
+        d.painter().drawPixmap(around.translated(shift), image,
+                               QRectF(toPixels.mapRect(around).toRect()));
     }
+    d.painter().setOpacity(1);
+}
+
+void UnitMover::drawScene(Drawing& d) const {
+    if (awaitsBoard()) {
+        dropped_->dimOldPlaces(d, 1);
+        dropped_->draw(d, 1);
+    }
+    if (!busy()) return;
+
+    const Moved units = moved();
+    units.dimOldPlaces(d, 0.7);
+    if (wires()) return AimingTool::drawScene(d);
+
+    const bool free = obstacle_ == Obstacle::None;
+    units.draw(d, free ? 1 : 0.6);
+    for (const QRectF& box : units.boxes)
+        d.box(box.translated(units.shift) + imageMargins, 8, {},
+              d(free ? Tone::Leader : Tone::Failed), 2 / view().zoom(), Qt::DashLine);
 }
 
 void UnitMover::drawView(Drawing& d) const {

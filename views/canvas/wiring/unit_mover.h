@@ -27,6 +27,20 @@ public:
     void drawView(Drawing& d) const override;
 
 private:
+    // Units on their way, as parts of an image of the viewport.
+    struct Moved {
+        QPixmap image;
+        QTransform toImage;
+        std::vector<QRectF> boxes; // Where the board has them.
+        QPointF shift;             // In scene units.
+
+        void dimOldPlaces(Drawing& d, double opacity) const;
+        void draw(Drawing& d, double opacity) const;
+    };
+
+    Moved moved() const { return {image_, toImage_, boxes(), inScene(shift_)}; }
+    bool awaitsBoard() const;
+
     application::Wire judge(const application::ObjectId& id, application::Use use) const override;
     void aimBelow(const QMouseEvent& event);
     bool wires() const { return !target_.id.empty(); }
@@ -48,6 +62,7 @@ private:
     QTransform toImage_;
     QPointF shift_;
     Obstacle obstacle_ = Obstacle::None;
+    std::optional<Moved> dropped_; // A large board has them in their new place only later.
 };
 
 } // namespace maqueta::views
