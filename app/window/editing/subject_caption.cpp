@@ -35,6 +35,13 @@ views::Caption problemCaption(const std::vector<application::Problem>& problems,
             int(problems.size())};
 }
 
+// The problems of the manifests can wait until its story is told, and it is repaired.
+bool tellsOfFault(const views::Frame& frame) {
+    const bool isOfFault = frame.story && (frame.story->goal == story::Goal::Fault ||
+                                           frame.story->goal == story::Goal::Repair);
+    return isOfFault && (frame.step || !frame.picture->faults.empty());
+}
+
 void tellOfTraffic(Display& display) {
     const views::Frame& frame = display.frame;
     if (frame.step) return;
@@ -71,7 +78,7 @@ void tellOfSubject(cluster::Subject subject, const Moment& moment, const Part& s
     const application::Graph* graph = moment.frame.application.get();
     if (subject == cluster::Subject::Traffic) return tellOfTraffic(display);
     if (subject != cluster::Subject::Application || !graph) return;
-    if (!graph->problems.empty()) {
+    if (!graph->problems.empty() && !tellsOfFault(moment.frame)) {
         display.tell(problemCaption(graph->problems, selected));
         display.counts = views::CaptionStrip::Counts::Problems;
     } else if (graph->nodes.empty() && !moment.frame.picture->toldRecord()) {

@@ -132,16 +132,24 @@ Obstacle unhelpedShortage(const Story& story, const Picture& now) {
     return story.meanwhile.actedAgain ? Obstacle() : anyShortage(now);
 }
 
-// A node that has returned needs a while to let go of the disks that new pods wait for.
+// A node that has returned needs a while to let go of the disks that new pods wait for. An init
+// container may in turn wait for those pods.
 Verdict shortageAfterRepair(Verdict shortage, const Story& story, const Picture& now) {
+    constexpr sim::Duration untilAllStart = sim::minutes(3);
     const auto awaitsVolume = [&](std::uint32_t index) {
         const cluster::PodPicture& pod = now.pods[index];
         return base::isAmong(pod.look,
                              std::array{cluster::PodLook::Assigned, cluster::PodLook::Starting}) &&
                !now.troubleOf(pod).empty() && now.troubleOf(pod).causes.empty();
     };
-    if (!hasSettled(now, story.meanwhile.machinesChanged) &&
-        std::ranges::any_of(podsOf(now, shortage.workload).all, awaitsVolume))
+    const auto awaitsOthers = [&](std::uint32_t index) {
+        return now.troubleOf(now.pods[index]).has(cluster::Trouble::Cause::InitRuns);
+    };
+
+    const sim::Time repaired = story.meanwhile.machinesChanged;
+    const Pods pods = podsOf(now, shortage.workload);
+    if ((!hasSettled(now, repaired) && std::ranges::any_of(pods.all, awaitsVolume)) ||
+        (now.now - repaired < untilAllStart && std::ranges::any_of(pods.all, awaitsOthers)))
         shortage.finding = Finding::Reconciling;
     return shortage;
 }
