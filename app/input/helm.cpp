@@ -180,6 +180,24 @@ std::optional<fs::path> copyAsServed(const fs::path& chart, const fs::path& into
     return failed ? std::nullopt : std::optional(copy);
 }
 
+std::vector<fs::path> valuesOfEnvironments(const fs::path& chart) {
+    constexpr std::size_t mostTried = 4;
+    std::vector<fs::path> files;
+    std::error_code failed;
+    for (fs::directory_iterator at(chart, failed); !failed && at != end(at); at.increment(failed))
+        if (const std::string name = at->path().stem().string();
+            name.starts_with("values") && name != "values" &&
+            manifest::endsIn(at->path(), {".yaml", ".yml"}))
+            files.push_back(at->path());
+
+    std::ranges::sort(files, {}, [](const fs::path& file) {
+        const std::string name = file.stem().string();
+        return std::tuple(!name.contains("prod"), !name.contains("dev"), name.size(), name);
+    });
+    files.resize(std::min(files.size(), mostTried));
+    return files;
+}
+
 bool fillRequiredValues(const fs::path& copy) {
     std::error_code failed;
     for (const fs::path& file : filesOfChart(copy, failed)) {

@@ -30,6 +30,9 @@ std::optional<std::filesystem::path> copyAsServed(const std::filesystem::path& c
                                                   const std::filesystem::path& into,
                                                   const std::string& name = "chart");
 
+// Returns the first few files such as values-prod.yaml in a chart's folder, the likeliest first.
+std::vector<std::filesystem::path> valuesOfEnvironments(const std::filesystem::path& chart);
+
 // Gives each value that a chart's templates require the default "unknown". It changes the files.
 bool fillRequiredValues(const std::filesystem::path& copy);
 

@@ -32,15 +32,16 @@ std::string versionWithin(std::string_view range) {
     return base::joined(numbers, ".");
 }
 
-// It is headless, so no port is a wrong one.
+// It is headless, so no port is a wrong one. Its name follows the rule of Helm's sample chart.
 std::string serviceTemplate() {
+    constexpr const char* name =
+        "{{ .Values.fullnameOverride | default (printf `%s-%s` .Release.Name "
+        "(.Values.nameOverride | default .Chart.Name)) | lower | replace `_` `-` }}";
     const base::Json labels{{application::missingChartLabel, "{{ .Chart.Name }}"}};
-    return base::Json{
-        {"apiVersion", "v1"},
-        {"kind", "Service"},
-        {"metadata",
-         {{"name", "{{ .Release.Name }}-{{ .Chart.Name | lower }}"}, {"labels", labels}}},
-        {"spec", {{"clusterIP", "None"}, {"selector", labels}}}}
+    return base::Json{{"apiVersion", "v1"},
+                      {"kind", "Service"},
+                      {"metadata", {{"name", name}, {"labels", labels}}},
+                      {"spec", {{"clusterIP", "None"}, {"selector", labels}}}}
         .dump();
 }
 

@@ -20,6 +20,7 @@ constexpr std::size_t largestTriedFile = 64 << 20; // bytes
 constexpr std::size_t mostBuiltFolders = 40;
 
 std::set<std::filesystem::path> plainFilesIn(const std::filesystem::path& kustomization) {
+    const std::vector<std::string> listed = pathsBehind(kustomization);
     std::set<std::filesystem::path> files;
     std::error_code failed;
     for (std::filesystem::recursive_directory_iterator entry(kustomization, failed), end;
@@ -29,7 +30,10 @@ std::set<std::filesystem::path> plainFilesIn(const std::filesystem::path& kustom
 
         const bool isPlain = !entry->is_symlink(failed) &&
                              manifest::kindBeginningWith(file) == manifest::FolderKind::Plain;
-        if (isPlain && manifest::endsIn(file, {".yaml", ".yml"}) && mayHoldManifests(file))
+        const bool isListed =
+            listed.size() <= 1 || base::isAmong(platform::realPath(file).string(), listed);
+        if (isPlain && isListed && manifest::endsIn(file, {".yaml", ".yml"}) &&
+            mayHoldManifests(file))
             files.insert(file);
     }
     return files;

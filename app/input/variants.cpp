@@ -2,6 +2,7 @@
 
 #include "api/view/manifests.h"
 #include "app/input/adapted_manifests.h"
+#include "app/input/side_folders.h"
 #include "app/platform/paths.h"
 #include "application/figure/other_kinds.h"
 #include "application/figure/tiers.h"
@@ -23,37 +24,12 @@ bool isStore(const base::Json& workload) {
     return std::ranges::any_of(graph->nodes, application::isKnownStore);
 }
 
-// Returns that of its first workload, or else of its first object that has one.
-std::string namespaceOf(const ManifestSource& source) {
-    std::string first;
-    for (const manifest::ManifestObject& object : source.objects) {
-        const api::ObjectId id = api::idOf(object.json);
-        if (api::info(id.kind).hasPods()) return id.ns;
-        if (first.empty()) first = id.kind == "Namespace" ? id.name : id.ns;
-    }
-    return first;
-}
-
-bool hasWorkload(const ManifestSource& source) {
-    return std::ranges::any_of(source.objects, [](const manifest::ManifestObject& object) {
-        return api::info(api::idOf(object.json).kind).hasPods();
-    });
-}
-
 bool hasEntry(const ManifestSource* source) {
     return std::ranges::any_of(source->objects, [](const manifest::ManifestObject& object) {
         const api::Located manifest{object.json};
         return base::isListed(manifest.text("kind"), "HTTPRoute Ingress IngressRoute") ||
                base::isListed(manifest.text("spec.type"), "LoadBalancer NodePort");
     });
-}
-
-// A repository may bring what its cluster needs, such as an ingress controller.
-bool isAddOn(const ManifestSource& source) {
-    return base::isListed(
-        namespaceOf(source),
-        "argocd cert-manager external-secrets flux-system ingress-nginx istio-system kube-system "
-        "kubernetes-dashboard local-path-storage metallb-system sealed-secrets");
 }
 
 // The files of a folder, or one of its subfolders with all that is chosen within it.
@@ -203,14 +179,17 @@ void markFragment(Candidate& candidate, const std::vector<Candidate>& all) {
 // What a folder would add to the figure.
 struct Share {
     const Candidate* candidate = nullptr;
-    std::size_t programs = 0; // Workloads that are neither stores nor monitors.
+    std::size_t programs = 0; // Workloads that are no stores, monitors or Jobs.
     std::size_t monitors = 0;
+    std::size_t stores = 0;
     std::set<std::size_t> neighbours =
         {}; // The shares that it calls or routes to, or that call it.
 
     // A folder of stores, or of one service with its stores, is a part of something larger.
     bool isApplication() const {
-        return candidate->workloads.size() >= 3 && programs + monitors >= 2;
+        const bool hasEnough = (programs >= 2 && 2 * programs >= stores) ||
+                               programs + monitors > std::max(stores, 1UZ);
+        return candidate->workloads.size() >= leastInApplication && hasEnough;
     }
 };
 
@@ -231,10 +210,14 @@ std::vector<Share> sharesOf(const std::vector<const Candidate*>& candidates) {
     const auto isMonitor = [&](const api::ObjectId& id) {
         return application::isMonitor(*graph->find(id));
     };
-    for (const application::Node& node : graph->nodes)
-        if (node.as<application::Workload>() && !application::isKnownStore(node))
-            ++(isMonitor(node.id) ? shares[homes[node.id]].monitors
-                                  : shares[homes[node.id]].programs);
+    for (const application::Node& node : graph->nodes) {
+        if (!node.as<application::Workload>() || node.id.kind == "Job") continue;
+
+        Share& share = shares[homes[node.id]];
+        ++(application::isKnownStore(node) ? share.stores
+           : isMonitor(node.id)            ? share.monitors
+                                           : share.programs);
+    }
     for (const application::Edge& edge : graph->edges) {
         if (isMonitor(edge.from) || edge.type == application::EdgeType::Uses) continue;
 
@@ -251,7 +234,7 @@ std::vector<const Candidate*> otherApplicationsAmong(std::vector<const Candidate
     std::size_t workloads = 0, large = 0;
     for (const Candidate* each : candidates) {
         workloads += each->workloads.size();
-        large += each->workloads.size() >= 3 ? 1 : 0;
+        large += each->workloads.size() >= leastInApplication ? 1 : 0;
     }
     if (large < 2 || (workloads <= mostInOneFigure && !candidates.front()->isWanted)) return {};
 
@@ -276,71 +259,6 @@ std::vector<const Candidate*> otherApplicationsAmong(std::vector<const Candidate
     const auto first = candidates.begin() + (main - shares.begin());
     std::rotate(candidates.begin(), first, first + 1);
     return others;
-}
-
-// Each add-on counts as another application, by the name of its namespace.
-Variants leaveOutAddOns(const Folder& root, const std::string& wanted,
-                        std::vector<const ManifestSource*>& sources) {
-    Variants choice{.chosen = root, .others = {}, .areApplications = true};
-    const auto isOwn = [](const ManifestSource* each) {
-        return hasWorkload(*each) && !isAddOn(*each);
-    };
-    if (std::ranges::none_of(sources, isOwn)) return choice;
-
-    for (const ManifestSource* source : sources)
-        if (isAddOn(*source) && hasWorkload(*source))
-            choice.others.push_back(root / namespaceOf(*source));
-
-    const bool isWanted = base::isAmong(root / wanted, choice.others);
-    if (isWanted) choice = {.chosen = root / wanted, .others = {root}, .areApplications = true};
-    std::erase_if(sources, [&](const ManifestSource* source) {
-        return isWanted ? namespaceOf(*source) != wanted
-                        : base::isAmong(root / namespaceOf(*source), choice.others);
-    });
-    return choice;
-}
-
-// Returns the folder of examples or tests that a source lies in, or an empty path.
-Folder examplesFolderOf(const Folder& root, const ManifestSource& source) {
-    Folder folder = root;
-    for (const Folder& name : source.folder.lexically_relative(root)) {
-        folder /= name;
-        const std::string word = name.string();
-        if (base::isListed(word, "debug doc docs e2e old test testdata tests tmp") ||
-            word.starts_with("example") || word.starts_with("sample") || word.starts_with("k6") ||
-            word.contains("load-test") || word.contains("loadtest"))
-            return folder;
-    }
-    return {};
-}
-
-// They count as other applications, unless they have most of the workloads.
-Variants leaveOutExamples(const Folder& root, const std::string& wanted,
-                          std::vector<const ManifestSource*>& sources) {
-    Candidate own{root}, examples{root};
-    std::set<Folder> folders;
-    for (const ManifestSource* source : sources) {
-        const Folder folder = examplesFolderOf(root, *source);
-        (folder.empty() ? own : examples).add(*source);
-        if (!folder.empty()) folders.insert(folder);
-    }
-
-    const auto isWanted = [&](const ManifestSource* source) {
-        return std::ranges::contains(source->path.lexically_relative(root), Folder(wanted));
-    };
-    if (own.workloads.size() <= examples.workloads.size()) return {};
-
-    if (const auto chosen = std::ranges::find_if(examples.sources, isWanted);
-        chosen != examples.sources.end() && std::ranges::none_of(own.sources, isWanted)) {
-        const Folder folder = examplesFolderOf(root, **chosen);
-        std::erase_if(sources, [&](const ManifestSource* source) {
-            return examplesFolderOf(root, *source) != folder;
-        });
-        return {.chosen = folder, .others = {root}, .areApplications = true};
-    }
-
-    sources = own.sources;
-    return {.chosen = root, .others = {folders.begin(), folders.end()}, .areApplications = true};
 }
 
 class VariantChooser {
@@ -497,6 +415,22 @@ private:
 };
 
 } // namespace
+
+std::string namespaceOf(const ManifestSource& source) {
+    std::string first;
+    for (const manifest::ManifestObject& object : source.objects) {
+        const api::ObjectId id = api::idOf(object.json);
+        if (api::info(id.kind).hasPods()) return id.ns;
+        if (first.empty()) first = id.kind == "Namespace" ? id.name : id.ns;
+    }
+    return first;
+}
+
+bool hasWorkload(const ManifestSource& source) {
+    return std::ranges::any_of(source.objects, [](const manifest::ManifestObject& object) {
+        return api::info(api::idOf(object.json).kind).hasPods();
+    });
+}
 
 std::string lastNameOf(const std::filesystem::path& path) {
     const Folder whole = Folder(platform::wholePath(path.string())).lexically_normal();

@@ -18,6 +18,12 @@ struct ManifestSource {
     std::set<std::string> images = {}; // Their names. chooseVariants() fills them in.
 };
 
+inline constexpr std::size_t leastInApplication = 3; // Workloads.
+
+// Returns that of its first workload, or else of its first object that has one.
+std::string namespaceOf(const ManifestSource& source);
+bool hasWorkload(const ManifestSource& source);
+
 // Folders side by side that define the same workload, or put different ones behind one Service. Or
 // files side by side that define two of the same workloads.
 struct Variants {

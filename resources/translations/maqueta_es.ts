@@ -13683,6 +13683,10 @@
         <source>this kustomization cannot be built, so its files are read as they are</source>
         <translation>esta kustomization no se puede construir, así que sus archivos se leen tal cual</translation>
     </message>
+    <message>
+        <source>its chart cannot be rendered with the default values, so it is rendered with these</source>
+        <translation>su chart no se puede generar con los valores predeterminados, así que se genera con estos</translation>
+    </message>
 </context>
 <context>
     <name>Remarks</name>

@@ -42,6 +42,59 @@ private Q_SLOTS:
         QVERIFY2(!callsIn("gate.json").contains("pens"), qPrintable(callsIn("gate.json")));
     }
 
+    void aListOfNamesIsNoCall() {
+        const QByteArray script = "command: [sh, -c, 'for d in quiz-service web; do kubectl get "
+                                  "service web; done; check --service quiz-service'],";
+        write("names.yaml",
+              workload("updater", {}, script) + workload("quiz-service") + workload("web"));
+
+        draw("--apply names.yaml --no-state --to names.json");
+        QCOMPARE(callsIn("names.json"), "updater>quiz-service");
+    }
+
+    void composeAddsNoStoreThatTheManifestsGiveOnlyToOthers() {
+        writeIn("ward/k8s/all.yaml",
+                workload("beds", {}, variable("DB_URL", "mongodb://files:80")) + workload("pager") +
+                    workload("files", "mongo:8"));
+        writeIn("ward/compose.yaml",
+                "services:\n  pager:\n    build: pager\n    depends_on:\n      - files\n");
+
+        draw("--apply ward --no-state --to ward.json");
+        QCOMPARE(callsIn("ward.json"), "beds>files");
+    }
+
+    void ownNamesLinksAndServedFilesAreNoCalls() {
+        writeIn("tale/k8s/all.yaml", workload("threads") + workload("heroes") + workload("config") +
+                                         workload("grafana", "grafana/grafana-oss:12"));
+        writeIn("tale/threads/.env", "EUREKA_INSTANCE_HOSTNAME=heroes\n");
+        writeIn("tale/threads/links.py", "board = 'http://grafana:80/d/1'\n");
+        writeIn("tale/config/served/misspelt.yml", "url: http://heroes:80\n");
+
+        draw("--apply tale --no-state --to tale.json");
+        QCOMPARE(callsIn("tale.json"), "");
+    }
+
+    void aMissingServiceIsNoSecondStoreOutside() {
+        const QByteArray secret = "envFrom: [{secretRef: {name: keys}}],";
+        writeIn("talk/k8s/all.yaml",
+                workload("rooms", {}, variable("CACHE", "redis://redis-master:6379")) +
+                    workload("files", {}, secret));
+        writeIn("talk/files/main.py", "cache = os.environ['REDIS_URL']\n");
+
+        draw("--apply talk --no-state --to talk.json");
+        QVERIFY(!read("talk.json").contains("REDIS_URL"));
+    }
+
+    void theClientOfAQueueNeedsSettingsThatAreMissing() {
+        writeIn("roads/k8s/all.yaml",
+                workload("ingest", {}, "envFrom: [{secretRef: {name: keys}}],") + workload("maps"));
+        writeIn("roads/ingest/requirements.txt", "aiokafka\n");
+        writeIn("roads/maps/requirements.txt", "aiokafka\n");
+
+        draw("--apply roads --no-state --to roads.json");
+        QCOMPARE(callsIn("roads.json"), "ingest>kafka?@ingest/requirements.txt:1");
+    }
+
     void onlyPrometheusScrapesWhatItsSettingsName() {
         writeIn("watch/k8s/all.yaml", workload("web") + workload("loki", "grafana/loki:3") +
                                           workload("grafana", "grafana/grafana:12") +

@@ -14,12 +14,6 @@
 namespace maqueta::application {
 namespace {
 
-// Others name its address to let browsers in, and to send them there.
-bool mayHavePages(const ObjectId& workload) {
-    return std::ranges::any_of(base::wordsOf("admin client dashboard front portal site ui web"),
-                               [&](std::string_view word) { return workload.name.contains(word); });
-}
-
 // A program probes itself, and lists the pages that may call it.
 bool isOfProbeOrCors(std::string_view line) {
     return line.starts_with("test:") || line.starts_with("HEALTHCHECK") ||
@@ -41,6 +35,23 @@ bool namesFeignClient(std::string_view before) {
 bool isComposeFile(std::string_view text) {
     const bool isOfSeveral = text.starts_with("services:") || text.contains("\nservices:");
     return isOfSeveral && (text.contains(" image:") || text.contains(" build:"));
+}
+
+// A configuration server hands out every such file but its own.
+bool mayBeServed(std::string_view path) {
+    const std::string_view name = path.substr(path.rfind('/') + 1);
+    return base::isListed(name.substr(name.rfind('.') + 1), "properties yaml yml") &&
+           !name.starts_with("application") && !name.starts_with("bootstrap");
+}
+
+// They have the servers of other environments. What the chart does with its own is known.
+bool holdsChartValues(std::string_view path) {
+    return path.substr(path.rfind('/') + 1).starts_with("values") && path.ends_with("ml");
+}
+
+// Programs have its address only to link to its pages.
+bool isDashboard(const Node& node) {
+    return isMonitor(node) && (node.id.name.contains("grafana") || node.id.name.contains("kibana"));
 }
 
 bool isCustomVersion(std::string_view apiVersion) {
@@ -100,7 +111,14 @@ ObjectId CallSearch::ownerOf(const std::string& path, std::string_view text) con
 
     // Its settings often lie in the folder of another monitor.
     const bool isOfPrometheus = path.contains("prometheus") && text.contains("\nscrape_configs:");
-    return isOfPrometheus ? names_.named("prometheus") : names_.ownerOf(path);
+    if (isOfPrometheus) return names_.named("prometheus");
+
+    // They have a heading for each workload, unless the chart is of one.
+    if (const std::vector<std::string_view> names = base::split(path, '/'); holdsChartValues(path))
+        return names.size() > 2 ? names_.named(names[names.size() - 2]) : ObjectId();
+
+    const ObjectId owner = names_.ownerOf(path);
+    return owner.name.contains("config") && mayBeServed(path) ? ObjectId() : owner;
 }
 
 void CallSearch::read(const std::string& path, std::string_view text) {
@@ -142,41 +160,47 @@ void CallSearch::readLibraries(std::string_view text, FoundCall find) {
     }
 }
 
-// The client of a product calls the one such store that the application has for it. Lists of
-// libraries are often copied, so they do not count where manifests give others the store's address.
+// The client of a product calls the one such store that the application has for it.
 void CallSearch::readClient(std::string_view product, bool hasOwnDatabase, FoundCall find) {
     const std::vector<const Node*> meant = stores_.storesFor(find.from, product);
-    if (meant.size() == 1) {
-        const ObjectId& store = meant.front()->id;
-        const auto isGivenIt = [&](const auto& call) {
-            return call.second == store && !call.first.kind.ends_with("Job") &&
-                   productIn(call.first.name) != product;
-        };
-        const bool hasAddress = !shared_.keyOf(find.from, store).empty() ||
-                                given_.lacksSettings(find.from) ||
-                                certainCalls_.contains({find.from, store});
-        if (hasAddress || std::ranges::none_of(certainCalls_, isGivenIt))
-            addCallOfStore(std::move(find), *meant.front());
-        return;
-    }
+    if (meant.size() == 1) return addCallOfStore(std::move(find), *meant.front());
+    if (!meant.empty() || stores_.has(product)) return;
 
-    const bool isLone = meant.empty() && isDatabase(product) && !hasOwnDatabase &&
-                        !stores_.has(product) && !stores_.callsSuch(find.from, {});
+    // A queue is more often an option, so its address has to be in settings that are missing.
     find.to = externalId(std::string(product));
-    find.outside = Outside::Store;
-    if (isLone) loneClients_.try_emplace(find.from, find);
+    find.outside = outsideServerAt({}, 0, product);
+    const bool isUsed =
+        find.outside == Outside::Queue
+            ? given_.lacksSettings(find.from) && !stores_.callsSuch(find.from, product)
+            : isDatabase(product) && !hasOwnDatabase && !stores_.callsSuch(find.from, {});
+    if (isUsed) loneClients_.try_emplace({find.from, find.outside}, find);
 }
 
 // Programs also wait for those that they never call, but hardly for such a store.
 void CallSearch::readDependency(std::string_view line, const FoundCall& find) {
+    const Node& caller = *graph_.find(find.from);
     const std::set<ObjectId>& behind = behind_[serviceAt(base::trimmed(line, "-:\"' "), find.from)];
-    if (behind.size() == 1 && isKnownStore(*graph_.find(*behind.begin())) &&
-        !isRegistry(*graph_.find(find.from)))
+    if (behind.size() == 1 && isKnownStore(*graph_.find(*behind.begin())) && !isRegistry(caller) &&
+        !isMonitor(caller) && !runsInBrowser(caller))
         addCallOfStore(find, *graph_.find(*behind.begin()));
+}
+
+// Lists of libraries and dependencies are often copied, so they do not count where the manifests
+// give the store's address only to others.
+bool CallSearch::mayHaveAddressOf(const Node& store, const ObjectId& caller) const {
+    const auto isGivenIt = [&](const auto& call) {
+        return call.second == store.id && !call.first.kind.ends_with("Job") &&
+               productIn(call.first.name) != productOf(store);
+    };
+    return !shared_.keyOf(caller, store.id).empty() || given_.lacksSettings(caller) ||
+           certainCalls_.contains({caller, store.id}) ||
+           std::ranges::none_of(certainCalls_, isGivenIt);
 }
 
 // The caller then reads the key of shared settings that has this store, even if no source names it.
 void CallSearch::addCallOfStore(FoundCall find, const Node& store) {
+    if (!mayHaveAddressOf(store, find.from)) return;
+
     find.to = store.id;
     find.key = shared_.keyOf(find.from, store.id);
     if (find.from.kind != "Job") shared_.noteUsed(store.id);
@@ -242,8 +266,8 @@ ObjectId CallSearch::targetOfVariable(const ObjectId& caller, const std::string&
                                     "react uri url vite vue");
     });
     const ObjectId target = names_.named(base::joined(words, "-"));
-    return target.empty() || target.kind.ends_with("Job") || mayHavePages(target) ? ObjectId()
-                                                                                  : target;
+    return target.empty() || target.kind.ends_with("Job") || mayHavePages(target.name) ? ObjectId()
+                                                                                       : target;
 }
 
 // The graph has the calls of Kubernetes' own kinds already.
@@ -319,14 +343,15 @@ ObjectId CallSearch::listenerAt(std::int32_t port, bool isLocal, const ObjectId&
     const bool isConnected = runsInBrowser(*graph_.find(caller))
                                  ? callsAny(caller)
                                  : std::ranges::any_of(certainCalls_, isOfProgram);
-    const bool hasPages = mayHavePages(server) || isMonitor(*graph_.find(server));
+    const bool hasPages = mayHavePages(server.name) || isMonitor(*graph_.find(server));
     return isLocal && !isConnected && !hasPages ? server : ObjectId();
 }
 
 void CallSearch::readLine(std::string_view line, FoundCall find) {
     constexpr std::size_t longestLine = 2000, reach = 60;
     if (line.size() > longestLine || isOfProbeOrCors(line)) return;
-    if (!find.from.empty() && line.contains("://")) readOutside(line, find);
+    if (!find.from.empty() && line.contains("://") && !holdsChartValues(find.file))
+        readOutside(line, find);
 
     const std::string lower = base::lowerCase(line);
     const std::string_view text = lower;
@@ -429,9 +454,11 @@ void CallSearch::add(FoundCall find) {
         return;
 
     if (behind.size() == 1) find.to = *behind.begin();
-    const bool isOfStore = graph_.find(find.to) && isKnownStore(*graph_.find(find.to));
-    if (certainCalls_.contains({find.to, find.from}) || shared_.leadsElsewhere(find) ||
-        (isOfStore && isServedToBrowsers(find.file)))
+    const Node* target = graph_.find(find.to);
+    const bool isOnlyLink =
+        target && (isKnownStore(*target) ? isServedToBrowsers(find.file)
+                                         : isDashboard(*target) && isProgramCode(find.file));
+    if (certainCalls_.contains({find.to, find.from}) || shared_.leadsElsewhere(find) || isOnlyLink)
         return;
 
     // What a Job sets up says nothing of who else uses it.
@@ -487,12 +514,13 @@ std::vector<FoundCall> CallSearch::finds() const {
     known.insert(known.end(), all.begin(), all.end());
     known.insert(known.end(), graph_.foundCalls.begin(), graph_.foundCalls.end());
 
-    std::map<ObjectId, FoundCall> clients = loneClients_;
-    for (const FoundCall& call : known)
-        if (const Node* target = graph_.find(call.to);
-            call.outside == Outside::Store || (target && isDatabase(productOf(*target))))
-            clients.erase(call.from);
-    for (const auto& [workload, find] : clients) all.push_back(find);
+    auto clients = loneClients_;
+    for (const FoundCall& call : known) {
+        const Node* target = graph_.find(call.to);
+        const bool isOfDatabase = target && isDatabase(productOf(*target));
+        clients.erase({call.from, isOfDatabase ? Outside::Store : call.outside});
+    }
+    for (const auto& [key, find] : clients) all.push_back(find);
     return all;
 }
 

@@ -46,6 +46,7 @@ private:
                   FoundCall find);
     void readOutside(std::string_view line, FoundCall find);
     bool callsAny(const ObjectId& caller) const; // For certain.
+    bool mayHaveAddressOf(const Node& store, const ObjectId& caller) const;
     bool callsOutside(const ObjectId& caller, Outside what) const;
     bool hasServer(const ObjectId& caller, Outside what) const;
     bool hasOtherServer(const ObjectId& caller, const Node& store);
@@ -61,8 +62,8 @@ private:
     std::map<ObjectId, std::set<ObjectId>> behind_;              // The workloads of each Service.
     std::set<std::pair<ObjectId, ObjectId>> certainCalls_;
     GivenSettings given_;
-    // The clients of databases that the cluster lacks. They count if nothing tells more.
-    std::map<ObjectId, FoundCall> loneClients_;
+    // The clients of servers that the cluster lacks. They count if nothing tells more.
+    std::map<std::pair<ObjectId, Outside>, FoundCall> loneClients_;
     OutsideNames outside_;
     WorkloadNames names_;
     SharedKeys shared_;

@@ -181,6 +181,37 @@ void dropLoneCustomObjects(Graph& graph, const SideFile& side) {
     });
 }
 
+// A repository may open a tool that is installed apart, such as Argo CD, in that one's namespace.
+void dropRoutersOfAbsentTools(Graph& graph, const SideFile& side) {
+    std::set<std::string> haveParts;
+    for (const Node& node : graph.nodes)
+        if (node.podLabels() || node.as<Service>()) haveParts.insert(node.id.ns);
+    for (const Edge& edge : graph.edges) haveParts.insert(edge.from.ns);
+    if (std::ranges::none_of(graph.nodes, &Node::podLabels)) return;
+
+    graph.remove([&](const Node& node) {
+        return node.id.kind == "Ingress" && node.id.ns != "default" &&
+               !haveParts.contains(node.id.ns) && !isCorrected(node.id, side) &&
+               !side.layout.boxes.contains(entryIdOf(node.id).text());
+    });
+}
+
+// A Rollout takes the place of the Deployment with its pods, and a repository often has both.
+void dropSecondControllers(Graph& graph, const SideFile& side) {
+    std::set<ObjectId> seconds;
+    for (const Node& custom : graph.nodes) {
+        if (!custom.as<Other>() || !custom.podLabels() || isCorrected(custom.id, side)) continue;
+
+        const Labels own = labelsAt(api::Located{*custom.manifest}.at("spec.selector.matchLabels"));
+        const auto hasItsPods = [&](const Node& node) {
+            return node.id.kind == "Deployment" && node.id.ns == custom.id.ns && node.podLabels() &&
+                   std::ranges::includes(*node.podLabels(), own);
+        };
+        if (!own.empty() && std::ranges::any_of(graph.nodes, hasItsPods)) seconds.insert(custom.id);
+    }
+    graph.remove([&](const Node& node) { return seconds.contains(node.id); });
+}
+
 // The pods of a Job may have the labels of a server, and serve nothing.
 void dropSelectedJobs(Graph& graph, const SideFile& side) {
     std::set<ObjectId> haveServers;
@@ -225,6 +256,7 @@ void hideProblems(Graph& graph) {
 Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& side) {
     if (detail != Detail::Full) graph.hide(looksLikeHelmTest);
     addOtherKinds(graph, detail == Detail::Full);
+    if (detail != Detail::Full) dropSecondControllers(graph, side);
     resolveByOperators(graph);
     findMisspeltAccounts(graph);
     if (detail != Detail::Full) dropSelectedJobs(graph, side);
@@ -234,6 +266,7 @@ Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& sid
     if (detail != Detail::Full) {
         dropMissingMonitors(graph, side);
         dropCallsAmongPeers(graph, side);
+        dropRoutersOfAbsentTools(graph, side);
     }
     addGuessedCalls(graph);
     applySideFile(side, graph);

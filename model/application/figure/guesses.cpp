@@ -319,10 +319,10 @@ void dropGuessesOfMigrations(Graph& graph) {
 std::set<ObjectId> reachedByBrowsers(const Graph& graph, const std::vector<FoundCall>& finds) {
     std::set<ObjectId> reached;
     for (const FoundCall& find : finds)
-        if (find.from.name.contains("gateway")) reached.insert(find.to);
+        if (isGateway(find.from.name)) reached.insert(find.to);
     for (const Edge& edge : graph.edges)
         if (edge.type == EdgeType::Routes ||
-            (edge.type == EdgeType::Calls && edge.from.name.contains("gateway")))
+            (edge.type == EdgeType::Calls && isGateway(edge.from.name)))
             reached.insert(edge.to);
 
     for (const Edge& edge : graph.edges)

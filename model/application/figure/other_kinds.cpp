@@ -88,6 +88,9 @@ private:
     void join(const Node& from, const Node& to) {
         const auto* other = from.as<Other>();
         if (&from == &to || (!other && !to.as<Other>())) return;
+        // Its operator changes the router, which its pods never call.
+        if (from.podLabels() && to.as<Router>() && to.id.kind != "Gateway") return;
+
         Edge edge{EdgeType::Refers, from.id, to.id};
         if (from.id.kind.ends_with("RoleBinding"))
             edge.type = EdgeType::Binds;

@@ -141,7 +141,7 @@ std::optional<FoundCall> StoreGuesser::callBy(const ObjectId& workload, const st
     if (callsSuch(workload, product)) return {};
 
     const std::vector<const Node*> meant = storesFor(workload, product);
-    if (meant.size() > 1) return {};
+    if (meant.size() > 1 || (meant.empty() && !product.empty() && has(product))) return {};
 
     others_[workload].insert(product);
     if (meant.size() == 1) return FoundCall{.from = workload, .to = meant.front()->id};
@@ -168,7 +168,11 @@ std::vector<const Node*> StoreGuesser::storesFor(const ObjectId& workload,
 }
 
 bool StoreGuesser::has(std::string_view product) const {
-    return std::ranges::any_of(stores_,
+    const auto isMissingOne = [&](const Problem& problem) {
+        return problem.target.kind == "Service" && productIn(problem.target.name) == product;
+    };
+    return std::ranges::any_of(graph_.problems, isMissingOne) ||
+           std::ranges::any_of(stores_,
                                [&](const Node* store) { return productOf(*store) == product; });
 }
 

@@ -32,11 +32,12 @@ constexpr RoleRow roleTable[] = {
      "nats nats-streaming pulsar rabbitmq redpanda",
      "amqp amqps kafka mqtt nats pulsar sb", "1883 4222 5671 5672 6650 9092 61616"},
     {Role::Monitor,
-     "adminer akhq alertmanager alloy cadvisor exporter filebeat fluent-bit fluentd grafana jaeger "
-     "jaegertracing/all-in-one kafdrop kafka-ui kibana kube-state-metrics logstash loki "
-     "mongo-express opentelemetry-collector opentelemetry-collector-contrib "
-     "opentelemetry-collector-k8s otel pgadmin4 phpmyadmin prometheus promtail redis-commander "
-     "redisinsight seq tempo zipkin zipkin-slim",
+     "adminer akhq alertmanager alloy cadvisor exporter filebeat fluent-bit fluentd grafana "
+     "grafana-enterprise grafana-oss jaeger jaegertracing/all-in-one kafdrop kafka-ui kiali kibana "
+     "kube-state-metrics logstash loki mongo-express opensearch-dashboards "
+     "opentelemetry-collector opentelemetry-collector-contrib opentelemetry-collector-k8s otel "
+     "pgadmin4 phpmyadmin prometheus promtail pyroscope redis-commander redisinsight "
+     "redpandadata/console seq tempo zipkin zipkin-slim",
      "", "4317 9411 16686"},
     {Role::FrontEnd,
      "caddy envoy haproxy httpd kong nginx nginx-unprivileged traefik varnish wordpress"}};

@@ -21,6 +21,11 @@ bool hasReadyMadeImage(const Node& workload) {
                           "python ruby ubuntu unknown");
 }
 
+// It keeps the records of a business's clients.
+bool isAboutClients(std::string_view name) {
+    return name.contains("client-service") || name.contains("client-api");
+}
+
 } // namespace
 
 std::string stemOfName(std::string_view name) {
@@ -48,10 +53,23 @@ bool runsInBrowser(const Node& workload) {
             return base::isListed(word, "client front frontend ui");
         });
     };
+    if (isAboutClients(workload.id.name)) return false;
+
     return saysSo(workload.id.name) ||
            (workload.podLabels() &&
             std::ranges::any_of(*workload.podLabels(),
                                 [&](const auto& label) { return saysSo(label.second); }));
+}
+
+bool mayHavePages(std::string_view name) {
+    return !isAboutClients(name) &&
+           std::ranges::any_of(base::wordsOf("admin client dashboard front portal site ui web"),
+                               [&](std::string_view word) { return name.contains(word); });
+}
+
+bool isGateway(std::string_view name) {
+    return std::ranges::any_of(base::wordsOf("gateway kong krakend"),
+                               [&](std::string_view word) { return name.contains(word); });
 }
 
 WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {

@@ -14,6 +14,9 @@ std::string stemOfStore(std::string_view name);
 
 // It goes by names and labels such as "frontend".
 bool runsInBrowser(const Node& workload);
+// Browsers go to a workload of such a name, and others have its address only to send them there.
+bool mayHavePages(std::string_view name);
+bool isGateway(std::string_view name);
 
 class WorkloadNames {
 public:

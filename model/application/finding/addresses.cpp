@@ -25,9 +25,9 @@ constexpr std::string_view inwardWords[] = {"advertise", "advertised", "allowed"
                                             "cors",      "listen",     "listener",  "listeners",
                                             "noproxy",   "origins",    "whitelist", "xmlns"};
 // A key that ends in one of these names something else that is written like an address.
-constexpr std::string_view otherWords[] = {"audience", "image",  "images",   "issuer",
-                                           "label",    "labels", "password", "selector",
-                                           "tag",      "tags",   "user",     "version"};
+constexpr std::string_view otherWords[] = {"audience", "exclude", "image",  "images",   "include",
+                                           "issuer",   "label",   "labels", "password", "selector",
+                                           "tag",      "tags",    "user",   "version"};
 // Anywhere in a key, as in DB_HOST_NAME or URL_ORDERS, these let a Service's name count.
 constexpr std::string_view hostWords[] = {"addr", "address",  "dsn", "endpoint",
                                           "host", "hostname", "uri", "url"};
@@ -70,7 +70,8 @@ Hint hintOf(std::string_view key) {
     const std::vector<std::string> words = wordsOfKey(key);
     if (words.empty()) return Hint::None;
     const std::string lower = base::lowerCase(key);
-    if (lower.ends_with("no_proxy") || isAmong(words.back(), otherWords) ||
+    const bool isOwnName = isAmong("eureka", words) && isAmong("instance", words);
+    if (lower.ends_with("no_proxy") || isOwnName || isAmong(words.back(), otherWords) ||
         std::ranges::any_of(words, [](const auto& word) { return isAmong(word, inwardWords); }))
         return Hint::NoServer;
     // PGHOST is one word.
@@ -233,9 +234,16 @@ private:
         if (spelling && hint_ != Hint::NoServer) judge(*spelling, goesOn || inList_);
         client_ = client_ || (sort_ != TextSort::Value && isAmong(word, clientPrograms));
         // A key holds for a whole list, and for addresses that follow one another.
-        if (isKey || (!goesOn && (!spelling || spelling->bare())))
-            hint_ = hintOf(base::lowerCase(before_) == "data" ? "data " + std::string(word) : word);
+        if (isKey || (!goesOn && (!spelling || spelling->bare()))) hint_ = hintAfter(word, isKey);
         before_ = word;
+    }
+
+    // Neither "kubectl get service web" nor the list "auth-service quiz-service" calls anything.
+    Hint hintAfter(std::string_view word, bool isKey) const {
+        const bool isName = !isKey && !word.starts_with('-');
+        if (isName && base::isListed(word.substr(word.rfind('-') + 1), "service svc"))
+            return Hint::None;
+        return hintOf(base::lowerCase(before_) == "data" ? "data " + std::string(word) : word);
     }
 
     void judge(Spelling spelling, bool listed) {

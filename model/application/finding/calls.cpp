@@ -279,7 +279,12 @@ private:
         const bool qualified = host.size() != whole;
         const std::size_t dot = host.rfind('.');
         const std::string last(host.substr(dot + 1));
-        if (dot == std::string_view::npos) return ObjectId{"Service", caller.node.id.ns, last};
+        if (dot == std::string_view::npos) {
+            const ObjectId own{"Service", caller.node.id.ns, last};
+            const bool isDomain = qualified && !findings_.find(own) && // A script adds the name.
+                                  findings_.namespaces().contains(last);
+            return isDomain ? std::nullopt : std::optional(own);
+        }
 
         const std::string_view front = host.substr(0, dot);
         const ObjectId inNamespace{"Service", last,

@@ -3,6 +3,7 @@
 #include "base/strings.h"
 #include "diagram/figure/corrected/saved_layout.h"
 
+#include <ranges>
 #include <span>
 
 namespace maqueta::diagram {
@@ -29,6 +30,13 @@ bool hasDistinctNames(const FigureParts& figure) {
     });
 }
 
+// Several workloads would then fill the first band, and leave the others empty.
+bool isAllBehindEntries(const FigureParts& figure) {
+    return std::ranges::count_if(figure.parts, &FigurePart::pods) >= 3 &&
+           std::ranges::all_of(std::views::iota(0UZ, figure.parts.size()),
+                               [&](std::size_t part) { return hasLine(figure, part); });
+}
+
 struct ArrangedFigure {
     FigureParts figure;
     ArrangedParts arranged = {};
@@ -38,7 +46,8 @@ ArrangedFigure arrangedAnew(FigureParts figure, const Survey& survey) {
     const LayoutOptions& options = survey.options();
     const bool knowsCalls = figure.knowsCalls;
     // Frames that somebody has asked for go before the bands.
-    figure.knowsCalls = knowsCalls || !figure.frames.empty() || figure.sharesVolumes;
+    figure.knowsCalls =
+        knowsCalls || !figure.frames.empty() || figure.sharesVolumes || isAllBehindEntries(figure);
     ArrangedParts arranged = arrangeWithMostDetail(figure, survey);
 
     // A slide rather loses its frames than its parts.

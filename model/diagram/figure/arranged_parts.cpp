@@ -401,7 +401,7 @@ bool mayFit(const FigureParts& figure, const Survey& survey) {
 }
 
 std::vector<std::string> pathTexts(const FigureCall& call) {
-    constexpr double longest = 210, longestOfOne = 130;
+    constexpr double longest = 210, longestOfOne = 160;
     std::vector<std::string> texts;
     if (call.paths.empty()) return texts;
     if (const std::string all = base::joined(call.paths, " ");

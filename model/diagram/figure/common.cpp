@@ -156,13 +156,14 @@ std::optional<std::string> usualKindOf(const Workloads& workloads) {
     return std::nullopt;
 }
 
-// Returns the image tag that at least four in five workloads have, if it contains a digit.
+// Returns the image tag that at least four in five workloads have, if it looks like a version.
 std::string usualTagOf(const Workloads& workloads) {
+    constexpr std::size_t longestVersion = 24; // The hash of a commit tells a reader nothing.
     std::string tag = usualAmong(workloads, tagOf).value_or("");
     const auto others = std::ranges::count_if(
         workloads, [&](const FigurePart* part) { return tagOf(*part) != tag; });
-    if (std::ranges::none_of(tag, base::isDigit) || 5 * others > std::ssize(workloads)) return {};
-    return tag;
+    const bool isVersion = std::ranges::any_of(tag, base::isDigit) && tag.size() <= longestVersion;
+    return isVersion && 5 * others <= std::ssize(workloads) ? tag : std::string();
 }
 
 struct UsualWorkload {

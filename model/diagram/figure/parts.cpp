@@ -2,6 +2,7 @@
 
 #include "api/view/manifests.h"
 #include "application/figure/side_file.h"
+#include "application/figure/workload_names.h"
 #include "base/strings.h"
 #include "diagram/figure/entry_hosts.h"
 #include "diagram/figure/outside_servers.h"
@@ -17,6 +18,15 @@ constexpr std::ptrdiff_t mostEntries = 3;
 
 bool isOpenService(const application::Node& node) {
     return node.as<application::Service>() && application::tierOf(node) == application::Tier::Entry;
+}
+
+bool isNodePort(const application::Node& node) {
+    return isOpenService(node) && node.as<application::Service>()->type == "NodePort";
+}
+
+bool isMainEntry(const application::Node& node) {
+    return node.as<application::Router>() ||
+           (isOpenService(node) && application::isGateway(node.id.name));
 }
 
 bool sharesGateways(const application::Node& route, const application::Node& other) {
@@ -222,12 +232,15 @@ private:
     // nothing else leads to. A saved figure keeps its boxes.
     bool isSpareEntry(const application::Node& service, const Plan& plan) const {
         const bool isStore = application::isKnownStore(*plan.main);
-        if (isStore && service.as<application::Service>()->type == "NodePort") return true;
+        if (isStore && isNodePort(service)) return true;
         if (hasSavedEntry(service)) return false;
         if (application::isMonitor(*plan.main)) return hasManyEntries_ || isAboutPrograms_;
-        if (isStore) return hasManyEntries_;
+        if (isStore || !hasManyEntries_) return hasManyEntries_;
 
-        return hasManyEntries_ && std::ranges::any_of(plan.signs, [&](const auto* each) {
+        const bool isForDevelopers = hasMainEntry_ && isNodePort(service) &&
+                                     !application::mayHavePages(service.id.name) &&
+                                     !application::isGateway(service.id.name);
+        return isForDevelopers || std::ranges::any_of(plan.signs, [&](const auto* each) {
                    return isOnWayIn(each->id);
                });
     }
@@ -508,6 +521,7 @@ private:
     const application::Graph& graph_;
     const bool hasPods_ = std::ranges::any_of(graph_.nodes, &application::Node::podLabels);
     const bool hasManyEntries_ = std::ranges::count_if(graph_.nodes, isOpenService) > mostEntries;
+    const bool hasMainEntry_ = std::ranges::any_of(graph_.nodes, isMainEntry);
     const bool isAboutPrograms_ = hasMorePrograms(graph_);
     const bool joinsRoutes_ = hasTooManyRoutes();
     const bool joinsIngresses_ = hasTooManyIngresses();

@@ -1,0 +1,98 @@
+#include "app/input/side_folders.h"
+
+#include "api/view/manifests.h"
+#include "base/strings.h"
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+using Folder = std::filesystem::path;
+
+// A repository may bring what its cluster needs, such as an ingress controller.
+bool isAddOn(const ManifestSource& source) {
+    return base::isListed(
+        namespaceOf(source),
+        "argocd cert-manager external-secrets flux-system ingress-nginx istio-system jenkins "
+        "kube-system kubernetes-dashboard local-path-storage metallb-system sealed-secrets "
+        "sonarqube");
+}
+
+// Returns the folder of examples or tests that a source lies in, or an empty path.
+Folder examplesFolderOf(const Folder& root, const ManifestSource& source) {
+    Folder folder = root;
+    for (const Folder& name : source.folder.lexically_relative(root)) {
+        folder /= name;
+        const std::string word = name.string();
+        if (base::isListed(word,
+                           "debug doc docs e2e jenkins old sonarqube test testdata tests tmp") ||
+            word.starts_with("istio-1.") || word.starts_with("example") ||
+            word.starts_with("sample") || word.starts_with("k6") || word.contains("load-test") ||
+            word.contains("loadtest"))
+            return folder;
+    }
+    return {};
+}
+
+std::size_t workloadsIn(const std::vector<const ManifestSource*>& sources) {
+    std::set<std::pair<std::string, std::string>> names;
+    for (const ManifestSource* source : sources)
+        for (const manifest::ManifestObject& object : source->objects)
+            if (const api::ObjectId id = api::idOf(object.json); api::info(id.kind).hasPods())
+                names.emplace(id.ns, id.name);
+    return names.size();
+}
+
+} // namespace
+
+Variants leaveOutAddOns(const Folder& root, const std::string& wanted,
+                        std::vector<const ManifestSource*>& sources) {
+    Variants choice{.chosen = root, .others = {}, .areApplications = true};
+    const auto isOwn = [](const ManifestSource* each) {
+        return hasWorkload(*each) && !isAddOn(*each);
+    };
+    if (std::ranges::none_of(sources, isOwn)) return choice;
+
+    for (const ManifestSource* source : sources)
+        if (isAddOn(*source) && hasWorkload(*source))
+            choice.others.push_back(root / namespaceOf(*source));
+
+    const bool isWanted = base::isAmong(root / wanted, choice.others);
+    if (isWanted) choice = {.chosen = root / wanted, .others = {root}, .areApplications = true};
+    std::erase_if(sources, [&](const ManifestSource* source) {
+        return isWanted ? namespaceOf(*source) != wanted
+                        : base::isAmong(root / namespaceOf(*source), choice.others);
+    });
+    return choice;
+}
+
+Variants leaveOutExamples(const Folder& root, const std::string& wanted,
+                          std::vector<const ManifestSource*>& sources) {
+    std::vector<const ManifestSource*> own, examples;
+    std::set<Folder> folders;
+    for (const ManifestSource* source : sources) {
+        const Folder folder = examplesFolderOf(root, *source);
+        (folder.empty() ? own : examples).push_back(source);
+        if (!folder.empty()) folders.insert(folder);
+    }
+
+    const auto isWanted = [&](const ManifestSource* source) {
+        return std::ranges::contains(source->path.lexically_relative(root), Folder(wanted));
+    };
+    if (workloadsIn(own) <= std::min(workloadsIn(examples), leastInApplication)) return {};
+
+    if (const auto chosen = std::ranges::find_if(examples, isWanted);
+        chosen != examples.end() && std::ranges::none_of(own, isWanted)) {
+        const Folder folder = examplesFolderOf(root, **chosen);
+        std::erase_if(sources, [&](const ManifestSource* source) {
+            return examplesFolderOf(root, *source) != folder;
+        });
+        return {.chosen = folder, .others = {root}, .areApplications = true};
+    }
+
+    sources = own;
+    return {.chosen = root, .others = {folders.begin(), folders.end()}, .areApplications = true};
+}
+
+} // namespace maqueta::app

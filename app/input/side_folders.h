@@ -1,0 +1,16 @@
+// A repository has more than its application: the add-ons of its cluster, examples and tests. They
+// count as other applications. Both functions remove what is not drawn from `sources`.
+#pragma once
+
+#include "app/input/variants.h"
+
+namespace maqueta::app {
+
+// An add-on goes by the name of its namespace.
+Variants leaveOutAddOns(const std::filesystem::path& root, const std::string& wanted,
+                        std::vector<const ManifestSource*>& sources);
+// They stay if the rest is too small to be the application.
+Variants leaveOutExamples(const std::filesystem::path& root, const std::string& wanted,
+                          std::vector<const ManifestSource*>& sources);
+
+} // namespace maqueta::app

@@ -1,0 +1,135 @@
+// Of all that a repository holds, the figure has the application, whole and once.
+#include "app/repository.h"
+#include "test_program.h"
+
+#include <QStandardPaths>
+
+class DrawnFoldersTest : public maqueta::tests::RepositoryTest {
+    Q_OBJECT
+
+    static QByteArray workloads(const QByteArray& names) {
+        QByteArray all;
+        for (const QByteArray& name : names.split(' ')) all += workload(name);
+        return all;
+    }
+    static QByteArray ingress(const QByteArray& ns, const QByteArray& service) {
+        return "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: to-" +
+               service + ", namespace: '" + ns +
+               "'}, spec: {defaultBackend: {service: {name: " + service +
+               ", port: {number: 80}}}}}\n";
+    }
+    void writeChart(const QString& folder, const QByteArray& templates,
+                    const QByteArray& more = {}) const {
+        writeIn(folder + "/Chart.yaml", "{apiVersion: v2, name: own, version: 1.0.0" + more + '}');
+        writeIn(folder + "/templates/all.yaml", templates);
+    }
+
+private Q_SLOTS:
+    void theSamplesOfAToolDoNotTakeTheApplicationsPlace() {
+        writeIn("inn/k8s/all.yaml", workloads("desk rooms bar keys"));
+        writeIn("inn/mesh/samples/all.yaml", workloads("sa sb sc sd se sf sg sh si sj"));
+
+        draw("--apply inn --no-state --to inn.json");
+        QVERIFY(read("inn.json").contains("/desk") && !read("inn.json").contains("/sa\""));
+    }
+
+    void aFolderOfStoresAndToolsBelongsToTheApplication() {
+        QByteArray shared = workloads("login vault");
+        for (const QByteArray image : {"kafka", "minio", "mongo", "postgres", "redis"})
+            shared += workload(image, image);
+        writeIn("saga/programs/all.yaml", workloads("pa pb pc pd pe pf pg"));
+        writeIn("saga/shared/all.yaml", shared);
+
+        draw("--apply saga --no-state --to saga.json");
+        QVERIFY(read("saga.json").contains("/pa\"") && read("saga.json").contains("/minio"));
+    }
+
+    void aKustomizationThatCannotBeBuiltGivesOnlyTheFilesThatItLists() {
+        if (QStandardPaths::findExecutable("kubectl").isEmpty()) QSKIP("there is no kubectl");
+        writeIn("barn/k8s/used.yaml", workload("ant"));
+        writeIn("barn/k8s/spare.yaml", workload("bee"));
+        writeIn("barn/k8s/kustomization.yaml", "resources: [used.yaml, generated.yaml]");
+
+        draw("--apply barn --no-state --to barn.json");
+        QVERIFY(read("barn.json").contains("/ant") && !read("barn.json").contains("/bee"));
+    }
+
+    void aChartThatNeedsTheValuesOfAnEnvironmentGetsThem() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        writeChart("tour", workload("web", "'{{ .Values.web.image }}'"));
+        writeIn("tour/values-dev.yaml", "web: {image: example/draft}");
+        writeIn("tour/values-prod.yaml", "web: {image: example/final}");
+
+        QVERIFY(run("--apply tour --at 1m --to tour.yaml").errors.contains("values-prod.yaml"));
+        QVERIFY(read("tour.yaml").contains("example/final"));
+    }
+
+    void aChartJoinsTheNamespaceOfTheRest() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        writeChart("mill/door", ingress("{{ .Release.Namespace }}", "web"));
+        writeIn("mill/k8s/all.yaml",
+                workload("web").replace("{name: web}", "{name: web, namespace: mill}"));
+
+        draw("--apply mill --no-state --to mill.json");
+        QVERIFY(read("mill.json").contains("Ingress/mill/to-web"));
+    }
+
+    void aMissingChartHasTheNameThatItsValuesGiveIt() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        writeChart("reel", workload("web"),
+                   ", dependencies: [{name: redis, version: 1.0.0, alias: redis_jobs}, "
+                   "{name: mysql, version: 1.0.0}]");
+        writeIn("reel/values.yaml", "mysql: {fullnameOverride: films}");
+
+        draw("--apply reel --no-state --to reel.json");
+        QVERIFY(read("reel.json").contains("default/release-name-redis-jobs"));
+        QVERIFY(read("reel.json").contains("default/films"));
+    }
+
+    void aRolloutAndTheDoorOfAnAbsentToolGetNoBox() {
+        write("hire.yaml", workload("web") + ingress("default", "web") + ingress("cd", "deployer") +
+                               R"(---
+{apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: canary},
+ spec: {replicas: 4, selector: {matchLabels: {app: web}}}}
+)");
+
+        draw("--apply hire.yaml --no-state --to hire.mmd");
+        QVERIFY(read("hire.mmd").contains("web"));
+        QVERIFY(!read("hire.mmd").contains("canary") && !read("hire.mmd").contains("deployer"));
+    }
+
+    void besideAGatewayOnlyPagesKeepTheirNodePorts() {
+        write("ports.yaml", workloads("gateway frontend ant bee cow")
+                                .replace("[{port: 80}]", "[{port: 80}], type: NodePort"));
+
+        draw("--apply ports.yaml --no-state --to ports.mmd");
+        QCOMPARE(read("ports.mmd").count("-->"), 4); // Two entries, each with its two lines.
+    }
+
+    void whatAnEntryAloneConnectsNeedsNoBands() {
+        write("fan.yaml", workloads("ant bee cow") + ingress("default", "ant") +
+                              ingress("default", "bee") + ingress("default", "cow"));
+
+        draw("--apply fan.yaml --no-state --to fan.svg");
+        QVERIFY(read("fan.svg").contains(">cow<") && !read("fan.svg").contains(">Entry<"));
+    }
+
+    void anInitContainerMayWaitForAStoreThatReturns() {
+        write("wait.yaml",
+              workload("db", "redis:7", {},
+                       "volumes: [{name: v, persistentVolumeClaim: {claimName: hay}}],") +
+                  workload("api", {}, {},
+                           "initContainers: [{name: wait, image: busybox, command: [sh, -c, 'until "
+                           "nc -z db 80; do sleep 2; done']}], affinity: {podAffinity: "
+                           "{preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, "
+                           "podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: "
+                           "{matchLabels: {app: db}}}}]}},"));
+
+        QCOMPARE(draw("--apply wait.yaml --lose worker --to wait.html").status, 0);
+        QVERIFY(read("wait.html").contains(" is back") &&
+                !read("wait.html").contains("not enough"));
+    }
+};
+
+MAQUETA_TEST(DrawnFoldersTest)
+#include "drawn_folders_test.moc"
