@@ -55,18 +55,26 @@ bool isSettingOfTool(const base::Json& manifest) {
     return !isOfKubernetes && !base::contains(group, '.');
 }
 
-// As in ${REGISTRY}, <your-id> and PROJECT_ID. A single capital is a mistake, and stays one.
+// As in ${REGISTRY}, <your-id>, __tag__ and PROJECT_ID. A single capital is a mistake, and stays
+// one.
 bool isPlaceholder(std::string_view text) {
     const auto bothUpper = [](char a, char b) { return base::isUpper(a) && base::isUpper(b); };
-    return text.find_first_of("$<{[%#") != text.npos ||
+    return text.find_first_of("$<{[%#") != text.npos || text.ends_with("__") ||
            std::ranges::adjacent_find(text, bothUpper) != text.end();
+}
+
+// A chart leaves the image to its user, and a pipeline fills in one such as __dockerImage__.
+bool namesNoProgram(std::string_view image) {
+    const std::string_view name = base::cut(image.substr(image.rfind('/') + 1), ':').first;
+    return image.empty() || image.starts_with(':') ||
+           (isPlaceholder(name) && base::lowerCase(name).contains("image"));
 }
 
 // Only the name of an image matters to a figure.
 std::string withoutPlaceholders(const std::string& image) {
     const std::size_t begin = image.rfind('/') + 1;
     const auto [name, tag] = base::cut(std::string_view(image).substr(begin), ':');
-    const bool lacksTag = tag.find_first_of("$<{[%#") != tag.npos;
+    const bool lacksTag = tag.find_first_of("$<{}[%#") != tag.npos;
     if (!isPlaceholder(image.substr(0, begin + name.size())) && !lacksTag) return image;
 
     std::string letters = base::lowerCase(name);
@@ -118,10 +126,9 @@ std::map<std::string, base::Json> placeholdersIn(const base::Json& manifest) {
     std::map<std::string, base::Json> filled;
     findPlaceholders(manifest, base::Json::json_pointer(), filled);
 
-    // A chart leaves the image to its user. A patch does not name it at all.
+    // A patch does not name the image at all.
     for (const api::Located& container : api::containersOf(manifest))
-        if (const std::string image = container.text("image");
-            container.value.contains("image") && (image.empty() || image.starts_with(':')))
+        if (container.value.contains("image") && namesNoProgram(container.text("image")))
             filled[container.pointer + "/image"] = api::idOf(manifest).name;
     return filled;
 }

@@ -114,6 +114,26 @@ private Q_SLOTS:
         QVERIFY(read("fan.svg").contains(">cow<") && !read("fan.svg").contains(">Entry<"));
     }
 
+    void anImageThatAPipelineFillsInIsItsWorkloadsOwn() {
+        write("poll.yaml", workload("api", "__dockerImage__") + workload("web", "'web${TAG:-}'"));
+
+        QCOMPARE(run("--apply poll.yaml --at 1m --to filled.yaml").status, 0);
+        QVERIFY(read("filled.yaml").contains("image: api\n"));
+        QVERIFY(!read("filled.yaml").contains(":-}"));
+    }
+
+    void aPathOfEveryHostIsSaidWithoutThem() {
+        const QByteArray paths = "http: {paths: [{path: /api, pathType: Prefix, backend: "
+                                 "{service: {name: web, port: {number: 80}}}}]}";
+        write("news.yaml", workload("web") +
+                               "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: "
+                               "{name: in}, spec: {rules: [{host: news.test, " +
+                               paths + "}, {host: www.news.test, " + paths + "}]}}\n");
+
+        draw("--apply news.yaml --no-state --to news.svg");
+        QVERIFY(read("news.svg").contains("/api") && !read("news.svg").contains("host www"));
+    }
+
     void anInitContainerMayWaitForAStoreThatReturns() {
         write("wait.yaml",
               workload("db", "redis:7", {},

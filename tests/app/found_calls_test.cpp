@@ -95,6 +95,35 @@ private Q_SLOTS:
         QCOMPARE(callsIn("roads.json"), "ingest>kafka?@ingest/requirements.txt:1");
     }
 
+    void theFieldsOfARouterAreNoCallers() {
+        writeIn("haul/k8s/all.yaml", workload("route") + workload("drivers"));
+        writeIn("haul/mesh/rules.yaml", "apiVersion: networking.istio.io/v1\nkind: VirtualService\n"
+                                        "metadata:\n  name: all\nspec:\n  http:\n  - route:\n"
+                                        "    - destination:\n        host: drivers\n");
+
+        draw("--apply haul --no-state --to haul.json");
+        QCOMPARE(callsIn("haul.json"), "");
+    }
+
+    void anExampleCountsIfTheCodeReadsItsKey() {
+        writeIn("depot/k8s/all.yaml", workload("orders") + workload("stock") + workload("mail"));
+        writeIn("depot/orders/.env.example", "A_URL=http://stock:80\nB_URL=http://mail:80\n");
+        writeIn("depot/orders/main.go", "url := os.Getenv(\"A_URL\")\n");
+
+        draw("--apply depot --no-state --to depot.json");
+        QCOMPARE(callsIn("depot.json"), "orders>stock?@orders/.env.example:1");
+    }
+
+    void aHostThatIsLeftBlankIsAStoreOutside() {
+        const QByteArray all = "envFrom: [{configMapRef: {name: all}}],";
+        writeIn("fleet/k8s/all.yaml", workload("orders", {}, all) + workload("maps", {}, all) +
+                                          settings("ORDER_DB_HOST: CHANGE_ME"));
+        writeIn("fleet/orders/db.ts", "connect(process.env.ORDER_DB_HOST)\n");
+
+        draw("--apply fleet --no-state --to fleet.json");
+        QCOMPARE(callsIn("fleet.json"), "orders>ORDER_DB_HOST?@orders/db.ts:1");
+    }
+
     void onlyPrometheusScrapesWhatItsSettingsName() {
         writeIn("watch/k8s/all.yaml", workload("web") + workload("loki", "grafana/loki:3") +
                                           workload("grafana", "grafana/grafana:12") +

@@ -14,49 +14,16 @@
 namespace maqueta::application {
 namespace {
 
-// A program probes itself, and lists the pages that may call it.
-bool isOfProbeOrCors(std::string_view line) {
-    return line.starts_with("test:") || line.starts_with("HEALTHCHECK") ||
-           line.contains("Origins(") || line.contains("CrossOrigin");
-}
-
-// Such a list may have an address on each of its lines.
-bool beginsListOfOrigins(std::string_view line) {
-    return (line.ends_with('[') || line.ends_with('(')) && base::lowerCase(line).contains("origin");
-}
-
-// Spring asks a registry for the address of such a name.
-bool namesFeignClient(std::string_view before) {
-    return before.starts_with("@feignclient(") && before.ends_with('"') &&
-           std::ranges::count(before, '"') == 1 && !before.contains("contextid");
-}
-
-// It starts other programs too, in whichever folder it lies.
-bool isComposeFile(std::string_view text) {
-    const bool isOfSeveral = text.starts_with("services:") || text.contains("\nservices:");
-    return isOfSeveral && (text.contains(" image:") || text.contains(" build:"));
-}
-
-// A configuration server hands out every such file but its own.
-bool mayBeServed(std::string_view path) {
-    const std::string_view name = path.substr(path.rfind('/') + 1);
-    return base::isListed(name.substr(name.rfind('.') + 1), "properties yaml yml") &&
-           !name.starts_with("application") && !name.starts_with("bootstrap");
-}
-
-// They have the servers of other environments. What the chart does with its own is known.
-bool holdsChartValues(std::string_view path) {
-    return path.substr(path.rfind('/') + 1).starts_with("values") && path.ends_with("ml");
-}
-
 // Programs have its address only to link to its pages.
 bool isDashboard(const Node& node) {
     return isMonitor(node) && (node.id.name.contains("grafana") || node.id.name.contains("kibana"));
 }
 
-bool isCustomVersion(std::string_view apiVersion) {
+// A router calls for visitors, and is named after its target.
+bool mayBeOfCaller(std::string_view apiVersion) {
     const std::string_view group = base::cut(apiVersion, '/').first;
-    return base::contains(group, '.') && !group.ends_with(".k8s.io");
+    const bool isOfRouters = group.ends_with("istio.io") || group.starts_with("traefik.");
+    return base::contains(group, '.') && !group.ends_with(".k8s.io") && !isOfRouters;
 }
 
 } // namespace
@@ -225,7 +192,11 @@ void CallSearch::readVariables(std::string_view line, const FoundCall& find) {
     for (const std::string_view name : variablesIn(line)) {
         FoundCall call = find;
         call.key = name;
-        if (namesStore(name) && given_.takesWholeSecret(find.from)) readStoreVariable(call);
+        if (isProgramCode(find.file) && finding::namesServer(name))
+            keysInCode_[find.from].insert(call.key);
+        if (namesStore(name) &&
+            (given_.takesWholeSecret(find.from) || given_.isLeftBlank(find.from, call.key)))
+            readStoreVariable(call);
 
         call.to = targetOfVariable(find.from, call.key);
         if (!call.to.empty()) add(std::move(call));
@@ -279,7 +250,7 @@ void CallSearch::readCustomObjects(std::string_view text, FoundCall find) {
         FoundCall inObject = find;
         if (const ObjectId named = names_.named(valueAfter(object, "name:")); !named.empty())
             inObject.from = named;
-        if (isCustomVersion(valueAfter(object, "apiVersion:"))) readText(object, inObject);
+        if (mayBeOfCaller(valueAfter(object, "apiVersion:"))) readText(object, inObject);
         find.line += std::size_t(std::ranges::count(object, '\n')) + 1;
     }
 }
@@ -498,9 +469,19 @@ void CallSearch::addCallsOfTwins(Finds& finds) const {
     }
 }
 
+// A program that names other addresses in its code would name this one too.
+bool CallSearch::isUnreadExample(const FoundCall& find) const {
+    const auto keys = keysInCode_.find(find.from);
+    const Node* target = graph_.find(find.to);
+    return find.file.contains("/.env") && find.key.contains('_') && target &&
+           !isKnownStore(*target) && keys != keysInCode_.end() && !keys->second.contains(find.key);
+}
+
 std::vector<FoundCall> CallSearch::finds() const {
     Finds finds = finds_;
-    std::erase_if(finds, [&](const auto& each) { return shared_.isCopiedLibrary(each.second); });
+    std::erase_if(finds, [&](const auto& each) {
+        return shared_.isCopiedLibrary(each.second) || isUnreadExample(each.second);
+    });
     addCallsOfTwins(finds);
     for (const FoundCall& call : shared_.callsOfCommonCode(names_))
         finds.try_emplace({call.from.text(), call.to}, call);

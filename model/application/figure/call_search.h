@@ -50,6 +50,7 @@ private:
     bool callsOutside(const ObjectId& caller, Outside what) const;
     bool hasServer(const ObjectId& caller, Outside what) const;
     bool hasOtherServer(const ObjectId& caller, const Node& store);
+    bool isUnreadExample(const FoundCall& find) const;
     bool isOverridden(const FoundCall& find, std::string_view host) const;
     void addCallOfStore(FoundCall find, const Node& store);
     void add(FoundCall find);
@@ -70,6 +71,7 @@ private:
     StoreGuesser stores_;
     std::map<std::int32_t, std::set<ObjectId>> listeners_; // By port.
     std::set<ObjectId> haveOwnCode_;
+    std::map<ObjectId, std::set<std::string>> keysInCode_; // Those that name a server.
     Finds finds_; // A file stands for a caller that is not known.
 };
 

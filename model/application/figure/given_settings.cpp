@@ -7,6 +7,15 @@
 #include "base/strings.h"
 
 namespace maqueta::application {
+namespace {
+
+// As in ${DB_HOST}, <your-host> and CHANGE_ME.
+bool isBlank(const std::string& value) {
+    const bool isInCapitals = value.contains('_') && std::ranges::none_of(value, base::isLower);
+    return isInCapitals || value.find_first_of("$<{") != value.npos;
+}
+
+} // namespace
 
 GivenSettings::GivenSettings(const Graph& graph) {
     for (const Node& node : graph.nodes) {
@@ -36,7 +45,9 @@ void GivenSettings::noteMissingKeys(const Node& workload, const Graph& graph) {
 
 void GivenSettings::noteValues(const Node& workload, const Graph& graph) {
     const auto note = [&](const std::string& key, const std::string& value) {
-        if (!value.empty() && value.find_first_of("$<{") == value.npos)
+        if (isBlank(value) && !value.contains("$("))
+            blanks_.emplace(workload.id, key);
+        else if (!value.empty() && !isBlank(value))
             values_[{workload.id, key}] = base::lowerCase(value);
     };
 
@@ -59,6 +70,10 @@ void GivenSettings::noteValues(const Node& workload, const Graph& graph) {
 const std::string* GivenSettings::valueOf(const ObjectId& workload, const std::string& key) const {
     const auto found = values_.find({workload, key});
     return found == values_.end() ? nullptr : &found->second;
+}
+
+bool GivenSettings::isLeftBlank(const ObjectId& workload, const std::string& key) const {
+    return blanks_.contains({workload, key});
 }
 
 bool GivenSettings::hasFile(const ObjectId& workload, const std::string& name) const {

@@ -12,6 +12,7 @@ public:
 
     // Returns it in lower case, or null. A value with a blank to fill in is none.
     const std::string* valueOf(const ObjectId& workload, const std::string& key) const;
+    bool isLeftBlank(const ObjectId& workload, const std::string& key) const;
     bool hasFile(const ObjectId& workload, const std::string& name) const;
     // It takes all of a ConfigMap or a Secret that is not there.
     bool lacksSettings(const ObjectId& workload) const;
@@ -25,7 +26,7 @@ private:
     void noteValues(const Node& workload, const Graph& graph);
 
     std::map<std::pair<ObjectId, std::string>, std::string> values_;
-    std::set<std::pair<ObjectId, std::string>> files_;
+    std::set<std::pair<ObjectId, std::string>> files_, blanks_;
     std::set<ObjectId> takeWholeSecrets_, lackSettings_;
     std::multimap<std::string, ObjectId> missingKeys_;
 };

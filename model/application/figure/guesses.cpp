@@ -392,7 +392,7 @@ void dropUnlikelyFinds(Graph graph, std::vector<FoundCall>& finds) {
     std::erase_if(finds, [&](const FoundCall& find) {
         const Node *from = graph.find(find.from), *to = graph.find(find.to);
         if (!from || !to) return false;
-        if (runsInBrowser(*from))
+        if (runsInBrowser(*from) && !isKnownStore(*to))
             return reached.contains(find.to) && !configuresProxy(find.file) &&
                    !givenKeys.contains({find.from, find.key});
         return to->podLabels() && !guesser.isAllowed(*from, *to);

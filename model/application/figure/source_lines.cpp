@@ -127,4 +127,39 @@ bool isPlaceholderHost(std::string_view host) {
            host.ends_with("docker.internal");
 }
 
+// A program probes itself, and lists the pages that may call it.
+bool isOfProbeOrCors(std::string_view line) {
+    return line.starts_with("test:") || line.starts_with("HEALTHCHECK") ||
+           line.contains("Origins(") || line.contains("CrossOrigin");
+}
+
+// Such a list may have an address on each of its lines.
+bool beginsListOfOrigins(std::string_view line) {
+    return (line.ends_with('[') || line.ends_with('(')) && base::lowerCase(line).contains("origin");
+}
+
+// Spring asks a registry for the address of such a name.
+bool namesFeignClient(std::string_view before) {
+    return before.starts_with("@feignclient(") && before.ends_with('"') &&
+           std::ranges::count(before, '"') == 1 && !before.contains("contextid");
+}
+
+// It starts other programs too, in whichever folder it lies.
+bool isComposeFile(std::string_view text) {
+    const bool isOfSeveral = text.starts_with("services:") || text.contains("\nservices:");
+    return isOfSeveral && (text.contains(" image:") || text.contains(" build:"));
+}
+
+// A configuration server hands out every such file but its own.
+bool mayBeServed(std::string_view path) {
+    const std::string_view name = path.substr(path.rfind('/') + 1);
+    return base::isListed(name.substr(name.rfind('.') + 1), "properties yaml yml") &&
+           !name.starts_with("application") && !name.starts_with("bootstrap");
+}
+
+// They have the servers of other environments. What the chart does with its own is known.
+bool holdsChartValues(std::string_view path) {
+    return path.substr(path.rfind('/') + 1).starts_with("values") && path.ends_with("ml");
+}
+
 } // namespace maqueta::application

@@ -34,4 +34,12 @@ std::string_view valueAfter(std::string_view text, std::string_view key);
 // Returns "DB_URL" of `export DB_URL=…`, `"DB_URL": …` and `- DB_URL=…`, or an empty text.
 std::string keyOfLine(std::string_view line);
 
+// A search passes over such lines and files, or reads them in another way.
+bool isOfProbeOrCors(std::string_view line);
+bool beginsListOfOrigins(std::string_view line);
+bool namesFeignClient(std::string_view before);
+bool isComposeFile(std::string_view text);
+bool mayBeServed(std::string_view path);
+bool holdsChartValues(std::string_view path);
+
 } // namespace maqueta::application

@@ -31,8 +31,8 @@ bool isAboutClients(std::string_view name) {
 std::string stemOfName(std::string_view name) {
     std::string stem = lettersOfName(name);
     for (const std::string_view end :
-         {"dev", "prod", "v1", "deployment", "deploy", "depl", "app", "microservice", "service",
-          "svc", "srv", "server", "api", "s"})
+         {"dev", "prod", "v1", "deployment", "deploy", "depl", "dep", "app", "microservice",
+          "service", "svc", "srv", "server", "api", "s"})
         if (stem.size() > end.size() + 1 && stem.ends_with(end))
             stem.erase(stem.size() - end.size());
     return stem;

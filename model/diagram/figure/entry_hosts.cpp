@@ -48,9 +48,16 @@ std::string EntryHosts::textOfBox() const {
     return survey_.say({MAQUETA_TEXT("Board", "hosts in {domain}"), {{"domain", domain_}}});
 }
 
-std::string EntryHosts::textOfLine(const application::RouterLine& line) const {
+std::string EntryHosts::textOfLine(const application::RouterLine& line,
+                                   const application::Router& router) const {
+    std::set<std::string> withSameLine;
+    for (const application::RouterLine& other : router.lines)
+        if (other.path == line.path && other.service == line.service)
+            withSameLine.insert(other.host);
+
     const std::string path = beginningOf(line.path);
-    if (hosts_.size() < 2 || line.host.empty() || line.host == domain_) return path;
+    if (hosts_.size() < 2 || line.host.empty() || line.host == domain_ || withSameLine == hosts_)
+        return path;
 
     const std::string below = path == "/" ? "" : path;
     if (domain_.empty() || !line.host.ends_with('.' + domain_)) return line.host + below;

@@ -14,7 +14,8 @@ public:
     std::string textOfBox() const;
     // Returns "/api", "host admin /api" or "shop.example/api", or nothing if that goes without
     // saying.
-    std::string textOfLine(const application::RouterLine& line) const;
+    std::string textOfLine(const application::RouterLine& line,
+                           const application::Router& router) const;
 
 private:
     std::set<std::string> hosts_;

@@ -7,7 +7,6 @@
 #include <span>
 
 namespace maqueta::diagram {
-namespace {
 
 // A cloud puts an account and a region into the middle of a host's name, and often begins it with
 // an ID. A brief name has the product in place of that, or only its first letters.
@@ -22,8 +21,6 @@ std::string shortHostOf(const std::string& host, bool isBrief) {
         first = product.empty() ? first.substr(0, longestLabel) : product;
     return std::string(first) + "…" + base::joined(std::span(labels).last(2), ".");
 }
-
-} // namespace
 
 std::string nameOfBox(const application::Node& node, const application::Graph& graph) {
     constexpr std::string_view ofDotNet = "ConnectionStrings__";
@@ -43,9 +40,11 @@ std::string nameOfBox(const application::Node& node, const application::Graph& g
 
 application::Outside serverBehind(const application::Node& node) {
     const auto* service = node.as<application::Service>();
-    if (!service || !service->selector.empty() || service->ports.empty())
-        return application::Outside::No;
-    return application::outsideServerAt({}, service->ports.front().port, {});
+    if (!service || !service->selector.empty()) return application::Outside::No;
+    if (service->ports.empty() && !service->externalName.empty())
+        return application::outsideServerAt({}, 0, node.id.name);
+    return application::outsideServerAt(
+        {}, service->ports.empty() ? 0 : service->ports.front().port, {});
 }
 
 } // namespace maqueta::diagram

@@ -5,6 +5,7 @@
 
 namespace maqueta::diagram {
 
+std::string shortHostOf(const std::string& host, bool isBrief);
 // An object of the manifests keeps its name. Hosts keep as much of theirs as tells them apart.
 std::string nameOfBox(const application::Node& node, const application::Graph& graph);
 

@@ -183,7 +183,7 @@ private:
             if (node.labels.contains(application::missingChartLabel))
                 kind = MAQUETA_TEXT("Board", "chart not fetched");
             part.facts = {service->externalName.empty() ? survey_.say({kind})
-                                                        : service->externalName};
+                                                        : shortHostOf(service->externalName, true)};
         } else if (other && other->routes && plan.tier == application::Tier::Entry) {
             part.role = Role::Entry;
             part.facts = {std::exchange(part.name, node.id.kind)};
@@ -420,7 +420,8 @@ private:
 
         const EntryHosts hosts = hostsBeside(*graph_.find(from));
         for (const application::RouterLine& line : router->lines) {
-            std::string path = hosts.textOfLine(line) + (line.when.empty() ? "" : ' ' + line.when);
+            std::string path =
+                hosts.textOfLine(line, *router) + (line.when.empty() ? "" : ' ' + line.when);
             if (line.percent) path += ' ' + std::to_string(*line.percent) + " %";
             if (application::serviceOf(line) == service && !path.empty() &&
                 !base::isAmong(path, call.paths))

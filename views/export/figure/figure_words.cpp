@@ -170,7 +170,7 @@ QStringList troublesIn(const Frame& frame, const diagram::Board* board, qsizetyp
             if (problem.certain || problem.stopsPods()) lines << sentenceText(problem.message);
     } else if (board->isFigure) {
         for (const application::Problem& problem : frame.application->problems)
-            if (problem.certain) lines << sentenceText(problem.message);
+            if (problem.certain) lines << sentenceText(problem.message).remove("release-name-");
     }
     lines << podTroubles(frame);
     if (const qsizetype all = lines.size(); all > most) {
@@ -308,7 +308,8 @@ QString applicationTitle(const application::Graph& graph, const QString& source)
         else if (words.size() == 1 && word != word.toLower())
             continue; // Its authors have chosen its capitals.
         else if (&word == &words.first() || !QStringList{"of", "on", "and", "the"}.contains(word))
-            word = word.size() < 3 ? word.toUpper() : word[0].toUpper() + word.mid(1);
+            word =
+                word.size() < 3 && word != u"my" ? word.toUpper() : word[0].toUpper() + word.mid(1);
     return words.isEmpty() ? ExportText::tr("Application") : words.join(' ');
 }
 
