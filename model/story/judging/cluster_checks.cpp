@@ -53,7 +53,7 @@ bool hasFaultAtKubectl(const Picture& now) {
 bool isSilentButReady(const Picture& now, const MachinePicture& node) {
     if (!node.ready || node.health.heartbeats == Heartbeats::Arrive) return false;
     // Nobody expects heartbeats of a Node that never had a machine.
-    return node.id.valid() ? node.spec.servesPods() : podsOn(now, node) > 0;
+    return node.id.valid() ? runsApplication(now, node) : podsOn(now, node) > 0;
 }
 
 bool isMeantForPods(const MachinePicture& node) {
@@ -199,6 +199,16 @@ Obstacle evictionOf(const Picture& now, const cluster::PodPicture& pod) {
                                                          : Finding::AwaitsEviction,
                    .machine = node->spec.name,
                    .span = sim::seconds(*patience)};
+}
+
+bool runsApplication(const Picture& now, const MachinePicture& node) {
+    const auto isOfApplication = [&](std::uint32_t index) {
+        const cluster::PodPicture& pod = now.pods[index];
+        return pod.ns != "kube-system" && !cluster::runsOnEachNode(pod.workloadKind);
+    };
+    const auto place = std::size_t(&node - now.machines.data());
+    return node.spec.servesPods() ||
+           std::ranges::any_of(cluster::podTableOf(now)->on(place), isOfApplication);
 }
 
 Obstacle workerObstacle(const Picture& now, const NodeFilter& counts) {

@@ -43,4 +43,7 @@ bool isOnlyCutOffFromPods(const cluster::MachinePicture& node);
 // Returns for how many seconds the pod tolerates an unreachable node. Empty means for ever.
 std::optional<std::int64_t> patienceOf(const cluster::PodPicture& pod);
 
+// It is meant for pods, or has some that tolerate the taint of a control plane.
+bool runsApplication(const cluster::Picture& now, const cluster::MachinePicture& node);
+
 } // namespace maqueta::story

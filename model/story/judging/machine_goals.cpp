@@ -97,7 +97,7 @@ Obstacle lostPods(const Story& story, const Picture& now) {
     Obstacle left;
     for (std::size_t i = 0; i < now.machines.size(); ++i) {
         const MachinePicture& node = now.machines[i];
-        if (node.ready || !node.spec.servesPods() || !isHitBy(story, node)) continue;
+        if (node.ready || !runsApplication(now, node) || !isHitBy(story, node)) continue;
 
         for (const std::uint32_t pod : table->on(i)) workloads.insert(workloadOf(now.pods[pod]));
         // A pod without an owner, or one that tolerates a lost node for ever, is not replaced.
