@@ -1366,10 +1366,6 @@
         <translation>lo llama {part}</translation>
     </message>
     <message>
-        <source>not in the namespace {ns}</source>
-        <translation>no está en el namespace {ns}</translation>
-    </message>
-    <message>
         <source>calls {parts}</source>
         <translation>llama a {parts}</translation>
     </message>
@@ -1536,6 +1532,10 @@
     <message>
         <source>host {name}</source>
         <translation>host {name}</translation>
+    </message>
+    <message>
+        <source>not in this namespace</source>
+        <translation>no está en este namespace</translation>
     </message>
 </context>
 <context>
@@ -4868,6 +4868,10 @@
     <message>
         <source>It runs on %1 workers of a simulated cluster.</source>
         <translation>Se ejecuta en %1 workers de un clúster simulado.</translation>
+    </message>
+    <message>
+        <source>%1 more problems are like this one.</source>
+        <translation>Hay %1 problemas más como este.</translation>
     </message>
 </context>
 <context>

@@ -134,6 +134,27 @@ private Q_SLOTS:
         QVERIFY(read("news.svg").contains("/api") && !read("news.svg").contains("host www"));
     }
 
+    void aMistakeThatManyShareIsSaidOnce() {
+        QByteArray all = workload("db");
+        for (const QByteArray name : {"ant", "bee", "cow", "doe"})
+            all += workload(name, {}, variable("DB_URL", "http://db:81"));
+        write("wrong.yaml", all);
+
+        draw("--apply wrong.yaml --no-state --to wrong.svg");
+        QCOMPARE(read("wrong.svg").count("asks for port 81"), 1);
+        QVERIFY(read("wrong.svg").contains("3 more problems"));
+    }
+
+    void podsOnALostControlPlaneAreReplacedToo() {
+        write("top.yaml", workload("web", {}, {},
+                                   "nodeSelector: {node-role.kubernetes.io/control-plane: ''}, "
+                                   "tolerations: [{key: node-role.kubernetes.io/control-plane}],"));
+
+        QCOMPARE(draw("--apply top.yaml --lose worker --to top.html").status, 0);
+        QVERIFY(read("top.html").contains("was replaced after"));
+        QVERIFY(!read("top.html").contains("No pod stopped"));
+    }
+
     void anInitContainerMayWaitForAStoreThatReturns() {
         write("wait.yaml",
               workload("db", "redis:7", {},

@@ -124,6 +124,18 @@ private Q_SLOTS:
         QCOMPARE(callsIn("fleet.json"), "orders>ORDER_DB_HOST?@orders/db.ts:1");
     }
 
+    void whatAServiceOfComposeWaitsForIsNoHeading() {
+        writeIn("bill/k8s/all.yaml",
+                workload("scan") + workload("bs-be") + workload("pens", "redis:7"));
+        writeIn("bill/backend/requirements.txt", "redis\n");
+        writeIn("bill/compose.yaml", "services:\n  other:\n    image: other\n    depends_on:\n"
+                                     "      scan:\n        condition: x\n      pens:\n"
+                                     "        condition: x\n");
+
+        draw("--apply bill --no-state --to bill.json");
+        QCOMPARE(callsIn("bill.json"), "bs-be>pens?@backend/requirements.txt:1");
+    }
+
     void onlyPrometheusScrapesWhatItsSettingsName() {
         writeIn("watch/k8s/all.yaml", workload("web") + workload("loki", "grafana/loki:3") +
                                           workload("grafana", "grafana/grafana:12") +

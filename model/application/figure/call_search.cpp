@@ -269,12 +269,12 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
         if (line.empty() || isCommentLine(line) || isInOrigins) continue;
 
         const auto indent = std::size_t(line.data() - whole.data());
-        if (!hasOwner && (find.from.empty() || indent <= headingIndent)) {
+        if (indent <= dependsOnIndent && !line.starts_with('-')) dependsOnIndent.reset();
+        if (!hasOwner && !dependsOnIndent && (find.from.empty() || indent <= headingIndent)) {
             find.from = line.ends_with(':') ? names_.named(line) : ObjectId();
             headingIndent = indent;
         }
 
-        if (indent <= dependsOnIndent && !line.starts_with('-')) dependsOnIndent.reset();
         if (dependsOnIndent && !find.from.empty()) readDependency(line, find);
         if (line == "depends_on:") dependsOnIndent = indent;
 

@@ -181,7 +181,7 @@ void dropLoneCustomObjects(Graph& graph, const SideFile& side) {
     });
 }
 
-// A repository may open a tool that is installed apart, such as Argo CD, in that one's namespace.
+// A repository may have routes to what is installed apart, such as Argo CD or another environment.
 void dropRoutersOfAbsentTools(Graph& graph, const SideFile& side) {
     std::set<std::string> haveParts;
     for (const Node& node : graph.nodes)
@@ -190,7 +190,7 @@ void dropRoutersOfAbsentTools(Graph& graph, const SideFile& side) {
     if (std::ranges::none_of(graph.nodes, &Node::podLabels)) return;
 
     graph.remove([&](const Node& node) {
-        return node.id.kind == "Ingress" && node.id.ns != "default" &&
+        return base::isListed(node.id.kind, "HTTPRoute Ingress") && node.id.ns != "default" &&
                !haveParts.contains(node.id.ns) && !isCorrected(node.id, side) &&
                !side.layout.boxes.contains(entryIdOf(node.id).text());
     });
@@ -204,8 +204,8 @@ void dropSecondControllers(Graph& graph, const SideFile& side) {
 
         const Labels own = labelsAt(api::Located{*custom.manifest}.at("spec.selector.matchLabels"));
         const auto hasItsPods = [&](const Node& node) {
-            return node.id.kind == "Deployment" && node.id.ns == custom.id.ns && node.podLabels() &&
-                   std::ranges::includes(*node.podLabels(), own);
+            return node.as<Workload>() && api::info(node.id.kind).workload.scales() &&
+                   node.id.ns == custom.id.ns && std::ranges::includes(*node.podLabels(), own);
         };
         if (!own.empty() && std::ranges::any_of(graph.nodes, hasItsPods)) seconds.insert(custom.id);
     }

@@ -50,7 +50,7 @@ std::string stemOfStore(std::string_view name) {
 bool runsInBrowser(const Node& workload) {
     const auto saysSo = [](std::string_view name) {
         return std::ranges::any_of(base::wordsOf(name, "-"), [](std::string_view word) {
-            return base::isListed(word, "client front frontend ui");
+            return base::isListed(word, "client fe front frontend ui");
         });
     };
     if (isAboutClients(workload.id.name)) return false;
@@ -84,6 +84,9 @@ WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {
         workloads.push_back(&node);
         add(node.id.name, node.id);
         if (node.id.name.contains("nginx")) add("nginx", node.id, 2);
+        for (const std::string_view word : base::wordsOf(node.id.name, "-"))
+            if (word == "be" || word == "fe")
+                add(word == "be" ? "backend" : "frontend", node.id, 2);
         if (!isKnownStore(node))
             tables_[1][stemOfName(imageNameOf(*node.as<Workload>()))].insert(node.id);
     }

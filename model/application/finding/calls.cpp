@@ -341,7 +341,9 @@ private:
         const bool isProxy = tierOf(caller.node) == Tier::FrontEnd ||
                              caller.node.id.name.contains("proxy") ||
                              caller.node.id.name.contains("nginx");
-        return isForBrowsers(mention.variable) && workload && !workload->ports.empty() && !isProxy;
+        const bool serves =
+            workload && (!workload->ports.empty() || mention.variable.ends_with("_ORIGIN"));
+        return isForBrowsers(mention.variable) && serves && !isProxy;
     }
 
     static bool namesItself(const Entry& caller, const Mention& mention) {

@@ -2,9 +2,9 @@
 
 #include "api/view/manifests.h"
 #include "application/figure/side_file.h"
-#include "application/figure/workload_names.h"
 #include "base/strings.h"
 #include "diagram/figure/entry_hosts.h"
+#include "diagram/figure/entry_rules.h"
 #include "diagram/figure/outside_servers.h"
 
 namespace maqueta::diagram {
@@ -14,21 +14,6 @@ using application::EdgeType;
 using application::ObjectId;
 using Role = FigurePart::Role;
 
-constexpr std::ptrdiff_t mostEntries = 3;
-
-bool isOpenService(const application::Node& node) {
-    return node.as<application::Service>() && application::tierOf(node) == application::Tier::Entry;
-}
-
-bool isNodePort(const application::Node& node) {
-    return isOpenService(node) && node.as<application::Service>()->type == "NodePort";
-}
-
-bool isMainEntry(const application::Node& node) {
-    return node.as<application::Router>() ||
-           (isOpenService(node) && application::isGateway(node.id.name));
-}
-
 bool sharesGateways(const application::Node& route, const application::Node& other) {
     return api::Located{*route.manifest}.at("spec.parentRefs").value ==
            api::Located{*other.manifest}.at("spec.parentRefs").value;
@@ -37,15 +22,6 @@ bool sharesGateways(const application::Node& route, const application::Node& oth
 bool onlyRedirects(const application::Node& node) {
     return node.id.kind == "HTTPRoute" &&
            api::Located{*node.manifest}.all("spec.rules.backendRefs").empty();
-}
-
-// Otherwise monitoring is what the application offers.
-bool hasMorePrograms(const application::Graph& graph) {
-    std::size_t programs = 0, monitors = 0;
-    for (const application::Node& node : graph.nodes)
-        if (node.as<application::Workload>() && !application::isKnownStore(node))
-            ++(application::isMonitor(node) ? monitors : programs);
-    return programs > 0 && programs >= monitors;
 }
 
 class PartFinder {
@@ -124,7 +100,7 @@ private:
         const application::Node& node = *plan.main;
         // What scales or protects nothing is no part of the application. The foot names its fault.
         if (node.as<application::Autoscaler>() || node.as<application::Budget>())
-            return hasCertainProblem(plan) && (!hasPods_ || isSaved(node.id));
+            return hasCertainProblem(plan) && (!hasPods_ || entries_.isSaved(node.id));
         if (node.podLabels() || isAsked(node.id) || hasCertainProblem(plan)) return true;
         if (isChosen(node.id) || node.labels.contains(application::missingChartLabel)) return true;
         if (node.as<application::Service>()) return !plan.problems.empty() && hasPodsIn(node.id.ns);
@@ -140,13 +116,14 @@ private:
         const bool leadsToNoPart = node.id.kind == "Gateway"
                                        ? survey_.from(node.id, EdgeType::Routes).empty()
                                        : onlyRedirects(node);
-        if (leadsToNoPart && !hasCertainProblem(plan) && hasPods_ && !hasSavedEntry(node)) return;
+        if (leadsToNoPart && !hasCertainProblem(plan) && hasPods_ && !entries_.hasSavedEntry(node))
+            return;
         if (node.as<application::Router>()) return addRouter(plan);
         if (isOpenService(node)) {
             const bool leadsNowhere =
                 survey_.from(node.id, EdgeType::Selects).empty() && !isAsked(node.id);
             const bool isMistake = hasCertainProblem(plan) && hasPodsIn(node.id.ns);
-            if (!leadsNowhere || !hasPods_ || isMistake || hasSavedEntry(node))
+            if (!leadsNowhere || !hasPods_ || isMistake || entries_.hasSavedEntry(node))
                 addDoor(node, plan.group);
             return;
         }
@@ -219,50 +196,13 @@ private:
         home_[plan.key] = *apiServer_;
     }
 
-    bool isSaved(const ObjectId& id) const {
-        const auto& side = survey_.options().sideFile;
-        return side && side->layout.boxes.contains(id.text());
-    }
-
-    bool hasSavedEntry(const application::Node& node) const {
-        return isSaved(application::entryIdOf(node.id));
-    }
-
-    // Some applications open every Service to the outside. Then only those get a box for it that
-    // nothing else leads to. A saved figure keeps its boxes.
-    bool isSpareEntry(const application::Node& service, const Plan& plan) const {
-        const bool isStore = application::isKnownStore(*plan.main);
-        if (isStore && isNodePort(service)) return true;
-        if (hasSavedEntry(service)) return false;
-        if (application::isMonitor(*plan.main)) return hasManyEntries_ || isAboutPrograms_;
-        if (isStore || !hasManyEntries_) return hasManyEntries_;
-
-        const bool isForDevelopers = hasMainEntry_ && isNodePort(service) &&
-                                     !application::mayHavePages(service.id.name) &&
-                                     !application::isGateway(service.id.name);
-        return isForDevelopers || std::ranges::any_of(plan.signs, [&](const auto* each) {
-                   return isOnWayIn(each->id);
-               });
-    }
-
-    // Visitors do not come through a load generator or a monitor.
-    bool isOnWayIn(const ObjectId& service) const {
-        const auto isOfServer = [&](std::size_t edge) {
-            const ObjectId& caller = graph_.edges[edge].from;
-            return !survey_.to(caller, EdgeType::Selects).empty() &&
-                   !application::isMonitor(*graph_.find(caller));
-        };
-        return !survey_.to(service, EdgeType::Routes).empty() ||
-               std::ranges::any_of(survey_.to(service, EdgeType::Calls), isOfServer);
-    }
-
     // A node port of a database is for its administrators, and no way in.
     void addServicesOf(const Plan& plan) {
         const std::size_t own = out_.parts.size() - 1;
         for (const application::Node* service : plan.signs) {
             home_[service->id.text()] = own;
             if (!isOpenService(*service)) continue;
-            if (isSpareEntry(*service, plan)) {
+            if (entries_.isSpareEntry(*service, plan)) {
                 const std::string& type = service->as<application::Service>()->type;
                 if (!base::isAmong(type, out_.parts[own].facts))
                     out_.parts[own].facts.push_back(type);
@@ -313,31 +253,6 @@ private:
                 door.ports.insert(open);
     }
 
-    // A figure that was saved with a box for each keeps them.
-    bool hasTooManyRoutes() const {
-        std::ptrdiff_t all = 0, saved = 0;
-        for (const application::Node& node : graph_.nodes)
-            if (node.id.kind == "HTTPRoute" && node.as<application::Router>())
-                ++all, saved += hasSavedEntry(node) ? 1 : 0;
-        return all > mostEntries && saved <= 1;
-    }
-
-    // The same holds for Ingresses, of which those with the same hosts count as one.
-    bool hasTooManyIngresses() const {
-        constexpr std::size_t mostBoxes = 3;
-        std::map<std::string, std::set<std::vector<std::string>>> hostsByNamespace;
-        std::size_t most = 0, saved = 0;
-        for (const application::Node& node : graph_.nodes) {
-            if (node.id.kind != "Ingress" || !node.as<application::Router>()) continue;
-
-            auto& hosts = hostsByNamespace[node.id.ns];
-            if (!hosts.insert(node.as<application::Router>()->hosts).second) continue;
-            most = std::max(most, hosts.size());
-            if (hasSavedEntry(node)) ++saved;
-        }
-        return most > mostBoxes && saved <= hostsByNamespace.size();
-    }
-
     // Ingresses of the same hosts are one way in, and so are many of different hosts.
     void addRouter(const Plan& plan) {
         const application::Node& node = *plan.main;
@@ -346,9 +261,10 @@ private:
             if (part.role != Role::Entry || part.name != node.id.kind || part.group != plan.group)
                 return false;
             if (node.id.kind != "Ingress")
-                return node.id.kind == "HTTPRoute" && joinsRoutes_ &&
+                return node.id.kind == "HTTPRoute" && entries_.joinsRoutes() &&
                        sharesGateways(node, *part.node);
-            return joinsIngresses_ || part.node->as<application::Router>()->hosts == router.hosts;
+            return entries_.joinsIngresses() ||
+                   part.node->as<application::Router>()->hosts == router.hosts;
         });
         const bool anyHost = router.hosts.empty() || router.hosts.front() == "*";
         if (same == out_.parts.end()) {
@@ -396,11 +312,10 @@ private:
                  .role = Role::Missing,
                  .group = plan.group,
                  .name = problem.target.name + (abroad ? '.' + problem.target.ns : ""),
-                 .facts = {
-                     survey_.say({problem.certain ? MAQUETA_TEXT("Board", "no such Service")
-                                  : hasNamesake ? MAQUETA_TEXT("Board", "not in the namespace {ns}")
-                                                : MAQUETA_TEXT("Board", "not in the manifests"),
-                                  {{"ns", problem.target.ns}}})}});
+                 .facts = {survey_.say({problem.certain ? MAQUETA_TEXT("Board", "no such Service")
+                                        : hasNamesake
+                                            ? MAQUETA_TEXT("Board", "not in this namespace")
+                                            : MAQUETA_TEXT("Board", "not in the manifests")})}});
         part.isHub = plan.hubCallers > 0;
         part.problem = plan.problems.front();
         part.broken = problem.certain;
@@ -521,11 +436,7 @@ private:
     const Survey& survey_;
     const application::Graph& graph_;
     const bool hasPods_ = std::ranges::any_of(graph_.nodes, &application::Node::podLabels);
-    const bool hasManyEntries_ = std::ranges::count_if(graph_.nodes, isOpenService) > mostEntries;
-    const bool hasMainEntry_ = std::ranges::any_of(graph_.nodes, isMainEntry);
-    const bool isAboutPrograms_ = hasMorePrograms(graph_);
-    const bool joinsRoutes_ = hasTooManyRoutes();
-    const bool joinsIngresses_ = hasTooManyIngresses();
+    const EntryRules entries_{survey_};
     std::map<std::string, std::size_t> home_; // The part of each key, and of each id's text.
     std::optional<std::size_t> apiServer_;    // Index of its part.
     FigureParts out_;

@@ -157,6 +157,27 @@ QStringList podTroubles(const Frame& frame) {
     return lines;
 }
 
+// One mistake, such as the keys that a Secret lacks, may be a problem of many workloads.
+QStringList problemsOfFigure(const application::Graph& graph) {
+    constexpr qsizetype mostAlike = 3;
+    using Cause = std::pair<application::Problem::Kind, application::ObjectId>;
+    std::map<Cause, qsizetype> counts;
+    for (const application::Problem& problem : graph.problems)
+        if (problem.certain) ++counts[{problem.kind, problem.target}];
+
+    QStringList lines;
+    for (const application::Problem& problem : graph.problems) {
+        qsizetype& count = counts[{problem.kind, problem.target}];
+        if (!problem.certain || count == 0) continue;
+
+        lines << sentenceText(problem.message).remove("release-name-");
+        if (count > mostAlike && !problem.target.empty())
+            lines.last() += ' ' + ExportText::tr("%1 more problems are like this one.")
+                                      .arg(std::exchange(count, 0) - 1);
+    }
+    return lines;
+}
+
 QStringList troublesIn(const Frame& frame, const diagram::Board* board, qsizetype most) {
     QStringList lines;
     if (frame.options().subject != cluster::Subject::Application) {
@@ -169,8 +190,7 @@ QStringList troublesIn(const Frame& frame, const diagram::Board* board, qsizetyp
         for (const application::Problem& problem : frame.application->problems)
             if (problem.certain || problem.stopsPods()) lines << sentenceText(problem.message);
     } else if (board->isFigure) {
-        for (const application::Problem& problem : frame.application->problems)
-            if (problem.certain) lines << sentenceText(problem.message).remove("release-name-");
+        lines = problemsOfFigure(*frame.application);
     }
     lines << podTroubles(frame);
     if (const qsizetype all = lines.size(); all > most) {
