@@ -29,6 +29,11 @@ QSizeF roomOnSlide(const Frame& frame) {
         marginsFor(frame.code ? frame.code->room : code::Room(), presentedCodePx));
 }
 
+// A figure that marked each of its boxes as new would say nothing.
+bool makesAllPods(const story::Story& story) {
+    return story.isSetUp || (story.goal == story::Goal::Deploy && story.workloads.size() > 1);
+}
+
 // The machine that the story's action names, and those of its step.
 std::vector<std::string> toldMachinesOf(const Frame& frame) {
     std::vector<std::string> names;
@@ -190,7 +195,7 @@ diagram::LayoutOptions CanvasScene::layoutOptions() const {
     if (!options.hueOf && options.pageWidth == 0) options.hueOf = std::bind_front(hueIn, frame_);
     options.order = runOrderOf(frame_);
     if (!options.hueOf) options.order.cast = nullptr; // Without colours, a page sorts by name.
-    if (frame_.story && !frame_.story->isSetUp) options.storyBegin = frame_.story->action->at;
+    if (frame_.story && !makesAllPods(*frame_.story)) options.storyBegin = frame_.story->action->at;
     if (options.subject != cluster::Subject::Application || options.pageWidth > 0) return options;
 
     if (marks_.selected.isEmpty()) return options;

@@ -1,6 +1,7 @@
 #include "views/canvas/wiring/canvas_tool.h"
 
 #include "views/canvas/canvas_view.h"
+#include "views/canvas/shown_drawing.h"
 #include "views/style/drawing.h"
 
 #include <QApplication>
@@ -12,6 +13,10 @@ CanvasTool::CanvasTool(CanvasView& canvas) : QObject(&canvas), view_(canvas) {
     canvas.tools_.prepend(this);
     canvas.installEventFilter(this);
     canvas.viewport()->installEventFilter(this);
+}
+
+void CanvasTool::cutTransition() const {
+    view_.shown_->cut();
 }
 
 CanvasScene& CanvasTool::scene() const {

@@ -65,7 +65,8 @@ protected:
     // part alone.
     QVector<Part> selectionOr(const Part& part) const;
     void cancelOthers() const;
-    void raise(); // This tool is asked first from now on.
+    void cutTransition() const; // The next drawing is shown as it is.
+    void raise();               // This tool is asked first from now on.
 
 private:
     CanvasView& view_;

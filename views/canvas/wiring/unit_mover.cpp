@@ -181,7 +181,7 @@ void UnitMover::finish(QPointF shift) {
         if (moving_.contains(key)) moves.append({toQString(key), toQt(at) + shift});
     for (const auto& [key, at] : CardMoves(moves))
         moves.append({toQString(movedKeyOf(key.toStdString())), at});
-    if (busy() && scene().isBoardLarge()) dropped_ = moved();
+    if (busy()) dropped_ = moved();
     image_ = {};
     edits_.moveUnits(moves);
 }
@@ -205,13 +205,16 @@ void UnitMover::follow() {
             return !board || !board->places.contains(key);
         }))
         cancel();
-    if (!awaitsBoard()) dropped_.reset();
+    if (dropped_ && !awaitsBoard()) {
+        dropped_.reset();
+        cutTransition(); // They would glide there once more.
+    }
     AimingTool::follow();
 }
 
-void UnitMover::Moved::dimOldPlaces(Drawing& d, double opacity) const {
+void UnitMover::Moved::dimOldPlaces(Drawing& d) const {
     for (const QRectF& box : boxes)
-        d.box(box.adjusted(-2, -2, 2, 2), 8, d.look()(Tone::Canvas, opacity));
+        d.box(box.adjusted(-2, -2, 2, 2), 8, d.look()(Tone::Canvas, 0.7));
 }
 
 void UnitMover::Moved::draw(Drawing& d, double opacity) const {
@@ -229,13 +232,13 @@ void UnitMover::Moved::draw(Drawing& d, double opacity) const {
 
 void UnitMover::drawScene(Drawing& d) const {
     if (awaitsBoard()) {
-        dropped_->dimOldPlaces(d, 1);
+        dropped_->dimOldPlaces(d);
         dropped_->draw(d, 1);
     }
     if (!busy()) return;
 
     const Moved units = moved();
-    units.dimOldPlaces(d, 0.7);
+    units.dimOldPlaces(d);
     if (wires()) return AimingTool::drawScene(d);
 
     const bool free = obstacle_ == Obstacle::None;

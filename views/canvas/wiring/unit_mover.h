@@ -34,7 +34,7 @@ private:
         std::vector<QRectF> boxes; // Where the board has them.
         QPointF shift;             // In scene units.
 
-        void dimOldPlaces(Drawing& d, double opacity) const;
+        void dimOldPlaces(Drawing& d) const;
         void draw(Drawing& d, double opacity) const;
     };
 
