@@ -21,6 +21,8 @@ using base::Sentence;
 using manifest::FolderKind;
 using Objects = std::vector<manifest::ManifestObject>;
 
+void ignoreErrors(const std::string&) {}
+
 // An external program (helm, kubectl) that builds manifests from a folder.
 struct Builder {
     std::vector<std::string> words; // the folder follows
@@ -114,8 +116,7 @@ base::Result<std::string> renderWithStandIns(const fs::path& chart, const fs::pa
 
     const base::SentenceFields names{
         {"names", base::joined(missing, ", ", [](const Dependency& each) { return each.name; })}};
-    auto text = renderChart(
-        *copy, options, stop, [](const std::string&) {}, input);
+    auto text = renderChart(*copy, options, stop, ignoreErrors, input);
     if (!text)
         return base::refusal(
             {MAQUETA_TEXT(
@@ -137,48 +138,58 @@ base::Result<std::string> renderWithStandIns(const fs::path& chart, const fs::pa
 }
 
 // A drawing needs no tag or password, for which a chart may stop.
-base::Result<std::string> renderForDrawing(const fs::path& chart, const InputOptions& options,
-                                           const std::stop_token& stop,
-                                           const platform::HearErrors& hear, ManifestInput& input) {
-    std::string said;
-    const auto keep = [&](const std::string& piece) { said += piece; };
-    auto text = renderWithStandIns(chart, chart, options, stop, keep, input);
-
+base::Result<std::string> renderLeniently(const fs::path& chart, const InputOptions& options,
+                                          const std::stop_token& stop,
+                                          const platform::HearErrors& hear, ManifestInput& input) {
+    auto text = renderWithStandIns(chart, chart, options, stop, hear, input);
     if (InputOptions named = options;
         text && options.release.empty() && options.root != chart.string()) {
         named.release = chartName(chart);
         if (api::dns1123LabelErrors(named.release).empty() && needsRelease(*text, named.release))
-            return renderForDrawing(chart, named, stop, hear, input);
+            return renderLeniently(chart, named, stop, ignoreErrors, input);
     }
-
-    if (!text && options.values.empty())
-        for (const fs::path& values : valuesOfEnvironments(chart)) {
-            InputOptions completed = options;
-            completed.values = {values.string()};
-            if (auto whole = renderForDrawing(chart, completed, stop, keep, input)) {
-                base::warn(
-                    input.warnings,
-                    base::refusal(
-                        {MAQUETA_TEXT("Refusals", "its chart cannot be rendered with the default "
-                                                  "values, so it is rendered with these")},
-                        values.string()));
-                return whole;
-            }
-        }
 
     const platform::TemporaryFolder folder;
     const bool hasStopped = !text && base::contains(text.error().message, "execution error");
     const auto copy = hasStopped && folder.isValid() ? copyAsServed(chart, folder.filePath("copy"))
                                                      : std::nullopt;
-    if (copy && fillRequiredValues(*copy))
-        if (auto filled = renderWithStandIns(*copy, chart, options, stop, keep, input)) {
-            base::warn(input.warnings,
-                       base::refusal({MAQUETA_TEXT("Refusals",
-                                                   "this chart requires values, which are read as "
-                                                   "“unknown”. Give them with --values or --set")},
-                                     chart.string()));
-            return filled;
-        }
+    if (!copy || !fillRequiredValues(*copy)) return text;
+
+    auto filled = renderWithStandIns(*copy, chart, options, stop, ignoreErrors, input);
+    if (!filled) return text;
+
+    base::warn(
+        input.warnings,
+        base::refusal({MAQUETA_TEXT("Refusals", "this chart requires values, which are read as "
+                                                "“unknown”. Give them with --values or --set")},
+                      chart.string()));
+    return filled;
+}
+
+// Some charts work only with the values of an environment.
+base::Result<std::string> renderForDrawing(const fs::path& chart, const InputOptions& options,
+                                           const std::stop_token& stop,
+                                           const platform::HearErrors& hear, ManifestInput& input) {
+    std::string said;
+    const auto keep = [&](const std::string& piece) { said += piece; };
+    auto text = renderLeniently(chart, options, stop, keep, input);
+    if (text && !said.contains("execution error")) hear(said);
+    if (text) return text;
+
+    for (const fs::path& values :
+         options.values.empty() ? valuesOfEnvironments(chart) : std::vector<fs::path>()) {
+        InputOptions completed = options;
+        completed.values = {values.string()};
+        auto whole = renderLeniently(chart, completed, stop, ignoreErrors, input);
+        if (!whole) continue;
+
+        base::warn(
+            input.warnings,
+            base::refusal({MAQUETA_TEXT("Refusals", "its chart cannot be rendered with the default "
+                                                    "values, so it is rendered with these")},
+                          values.string()));
+        return whole;
+    }
 
     hear(said);
     return text;
