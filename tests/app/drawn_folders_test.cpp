@@ -131,7 +131,7 @@ private Q_SLOTS:
                                paths + "}, {host: www.news.test, " + paths + "}]}}\n");
 
         draw("--apply news.yaml --no-state --to news.svg");
-        QVERIFY(read("news.svg").contains("/api") && !read("news.svg").contains("host www"));
+        QVERIFY(read("news.svg").contains(">/api<") && !read("news.svg").contains("host www"));
     }
 
     void aMistakeThatManyShareIsSaidOnce() {
@@ -157,7 +157,7 @@ private Q_SLOTS:
 
     void anInitContainerMayWaitForAStoreThatReturns() {
         write("wait.yaml",
-              workload("db", "redis:7", {},
+              workload("db", "nginx", {}, // It listens on the port of its Service.
                        "volumes: [{name: v, persistentVolumeClaim: {claimName: hay}}],") +
                   workload("api", {}, {},
                            "initContainers: [{name: wait, image: busybox, command: [sh, -c, 'until "
