@@ -3,7 +3,6 @@
 #include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
 #include "app/cli/headless.h"
-#include "app/input/adapted_manifests.h"
 #include "app/platform/files.h"
 #include "base/strings.h"
 #include "cluster/defaults.h"
@@ -90,29 +89,31 @@ std::vector<cluster::MachineSpec> workersFor(const cluster::Picture& picture) {
     return specs;
 }
 
+bool isWorkload(const manifest::ManifestObject& object) {
+    return api::info(api::kindOf(object.json)).hasPods();
+}
+
 // Returns the only namespace that has workloads beside the default one.
-std::optional<std::string> namespaceMeant(const application::Graph& graph) {
+std::optional<std::string> namespaceMeant(const std::vector<manifest::ManifestObject>& objects) {
     std::set<std::string> names;
-    for (const application::Node& node : graph.nodes)
-        if (node.as<application::Workload>()) names.insert(node.id.ns);
+    for (const manifest::ManifestObject& object : objects)
+        if (isWorkload(object)) names.insert(api::idOf(object.json).ns);
     if (names.erase("default") == 0 || names.size() != 1) return {};
     return *names.begin();
 }
 
 // The namespaces, accounts and classes that the objects need, and that neither they nor the cluster
 // have.
-std::set<ObjectId> lackingOf(const application::Graph& written, const store::Root& cluster) {
-    std::set<ObjectId> present(written.leftOut.begin(), written.leftOut.end());
-    for (const application::Node& node : written.nodes) present.insert(node.id);
-
-    std::set<ObjectId> needed;
-    for (const ObjectId& id : present)
+std::set<ObjectId> lackingOf(const std::vector<manifest::ManifestObject>& objects,
+                             const store::Root& cluster) {
+    std::set<ObjectId> present, needed;
+    for (const manifest::ManifestObject& object : objects) {
+        const ObjectId& id = *present.insert(api::idOf(object.json)).first;
         if (!id.ns.empty()) needed.insert({.kind = "Namespace", .name = id.ns});
-    for (const application::Node& node : written.nodes) {
-        if (!node.as<application::Workload>()) continue;
+        if (!isWorkload(object)) continue;
 
-        needed.insert({"ServiceAccount", node.id.ns, accountOf(*node.manifest)});
-        const std::string priority = api::templateOf(*node.manifest).text("spec.priorityClassName");
+        needed.insert({"ServiceAccount", id.ns, accountOf(object.json)});
+        const std::string priority = api::templateOf(object.json).text("spec.priorityClassName");
         if (!priority.empty() && !priority.starts_with("system-"))
             needed.insert({.kind = "PriorityClass", .name = priority});
     }
@@ -194,8 +195,7 @@ base::Warnings dropUnknownFields(std::vector<manifest::ManifestObject>& objects,
 
 manifest::Review reviewAdapted(std::vector<manifest::ManifestObject> objects,
                                const store::Root& cluster, api::Version version, bool sorts) {
-    const auto written = graphOfObjects(objects);
-    for (const ObjectId& id : lackingOf(*written, cluster))
+    for (const ObjectId& id : lackingOf(objects, cluster))
         objects.insert(objects.begin(), standInFor(id));
     if (sorts) std::ranges::stable_sort(objects, {}, designOrderOf);
 
@@ -212,7 +212,7 @@ manifest::Review reviewAdapted(std::vector<manifest::ManifestObject> objects,
     review.drawsRefused = review.isDesign = true;
 
     warnOfUndefined(review);
-    if (const auto meant = namespaceMeant(*written))
+    if (const auto meant = namespaceMeant(objects))
         review.warnings.push_back(base::refusal(
             {MAQUETA_TEXT("Refusals", "some objects are in the default namespace: if they belong "
                                       "to {name}, give them that one (--target-namespace {name})"),

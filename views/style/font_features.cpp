@@ -41,18 +41,25 @@ QByteArray fileWithoutAlternates(const QRawFont& face) {
         if (QByteArray bytes = face.fontTable(tag); !bytes.isEmpty())
             tables.emplace_back(tag, std::move(bytes));
     if (tables.empty()) return {};
-    QByteArray directory, content;
-    QDataStream out(&directory, QIODevice::WriteOnly);
+
+    QByteArray file;
+    QDataStream out(&file, QIODevice::WriteOnly);
     out.writeRawData(qstrcmp(tables.front().first, "CFF ") == 0 ? "OTTO" : "\0\1\0\0", 4);
     out << quint16(tables.size()) << quint16(0) << quint32(0);
-    const qsizetype begin = 12 + 16 * std::ssize(tables);
+
+    qsizetype size = 12 + 16 * std::ssize(tables);
+    for (const auto& [tag, bytes] : tables) {
+        out.writeRawData(tag, 4);
+        out << quint32(0) << quint32(size) << quint32(bytes.size());
+        size += (bytes.size() + 3) & ~3;
+    }
+
+    file.reserve(size);
     for (auto& [tag, bytes] : tables) {
         if (qstrcmp(tag, "GSUB") == 0) emptyContextualAlternates(bytes);
-        out.writeRawData(tag, 4);
-        out << quint32(0) << quint32(begin + content.size()) << quint32(bytes.size());
-        content.append(bytes).append(-bytes.size() & 3, '\0');
+        file.append(bytes).append(-bytes.size() & 3, '\0');
     }
-    return directory + content;
+    return file;
 }
 
 } // namespace

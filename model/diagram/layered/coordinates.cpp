@@ -3,6 +3,7 @@
 #include "picture/indices.h"
 
 #include <optional>
+#include <ranges>
 
 namespace maqueta::diagram::layered {
 namespace {
@@ -38,12 +39,12 @@ public:
         constexpr std::size_t mostAligned = 80; // The work grows with their square.
         constexpr double near = 30;
         for (const Cell& cell : cells_) least_.push_back(cell.before);
-        pushRight(least_);
+        for (const Rule& rule : rules_) pushRight(rule, least_);
         width_ = spacing_.widest;
         for (std::size_t c = 0; c < cells_.size(); ++c)
             width_ = std::max(width_, least_[c] + cells_[c].after);
         for (const Cell& cell : cells_) most_.push_back(width_ - cell.after);
-        pushLeft(most_);
+        for (const Rule& rule : rules_ | std::views::reverse) pushLeft(rule, most_);
         const bool aligns = !spacing_.forWindow && cells_.size() <= mostAligned;
         xs_.assign(cells_.size(), width_ / 2);
         if (aligns)
@@ -123,8 +124,7 @@ private:
         if (least > most || isLeftOf(a, b) || isLeftOf(b, a)) return false;
         least_[a] = least_[b] = least;
         most_[a] = most_[b] = most;
-        pushRight(least_);
-        pushLeft(most_);
+        pushBothWays(least_, most_);
         std::ranges::replace(leader_, b, a);
         for (Rule& rule : rules_) rule = {leader_[rule.left], leader_[rule.right], rule.apart};
         std::ranges::stable_sort(rules_, {}, [&](const Rule& rule) { return least_[rule.right]; });
@@ -172,20 +172,26 @@ private:
                     xs_[c] = std::clamp(round == 0 ? xs_[c] : wishOf(c, pulls), least_[c],
                                         std::max(least_[c], most_[c]));
             leftwards = xs_;
-            pushLeft(leftwards);
-            pushRight(xs_);
+            pushBothWays(xs_, leftwards);
             for (std::size_t c = 0; c < cells_.size(); ++c) xs_[c] = (xs_[c] + leftwards[c]) / 2;
         }
         for (std::size_t c = 0; c < cells_.size(); ++c) xs_[c] = xs_[leader_[c]];
     }
 
-    void pushRight(std::vector<double>& xs) const {
-        for (const Rule& rule : rules_)
-            xs[rule.right] = std::max(xs[rule.right], xs[rule.left] + rule.apart);
+    static void pushRight(const Rule& rule, std::vector<double>& xs) {
+        xs[rule.right] = std::max(xs[rule.right], xs[rule.left] + rule.apart);
     }
-    void pushLeft(std::vector<double>& xs) const {
-        for (auto rule = rules_.rbegin(); rule != rules_.rend(); ++rule)
-            xs[rule->left] = std::min(xs[rule->left], xs[rule->right] - rule->apart);
+    static void pushLeft(const Rule& rule, std::vector<double>& xs) {
+        xs[rule.left] = std::min(xs[rule.left], xs[rule.right] - rule.apart);
+    }
+
+    // Each push waits for the one before it, so a processor does two series in the time of one.
+    void pushBothWays(std::vector<double>& rightwards, std::vector<double>& leftwards) const {
+        auto fromEnd = rules_.rbegin();
+        for (const Rule& rule : rules_) {
+            pushRight(rule, rightwards);
+            pushLeft(*fromEnd++, leftwards);
+        }
     }
 
     // What has no line drifts to the left, and a frame draws together.

@@ -27,9 +27,11 @@ Variables::Variables(const Sources& sources, const api::Container& container, So
     std::rotate(order_.begin(), order_.begin() + ofServices, order_.end());
 }
 
-void Variables::set(const std::string& name, Value value) {
-    if (order_.size() < mostVariables && values_.insert_or_assign(name, std::move(value)).second)
-        order_.push_back(name);
+void Variables::set(std::string name, Value value) {
+    if (order_.size() >= mostVariables) return;
+
+    const auto [variable, isNew] = values_.insert_or_assign(std::move(name), std::move(value));
+    if (isNew) order_.push_back(&*variable);
 }
 
 void Variables::addService(const api::Object& service) {
@@ -128,7 +130,7 @@ std::string Variables::expand(std::string_view text) {
 void Variables::addTo(shell::Environment& environment) const {
     shell::Environment::Variables all;
     all.reserve(order_.size());
-    for (const std::string& name : order_) all.emplace_back(name, values_.at(name).text);
+    for (const auto* variable : order_) all.emplace_back(variable->first, variable->second.text);
     environment.setDistinct(std::move(all));
 }
 

@@ -13,6 +13,7 @@ public:
     // the namespace.
     Variables(const Sources& sources, const api::Container& container, Sources::Age age,
               sim::Time startedAt);
+    Variables(const Variables&) = delete;
 
     // Replaces each $(NAME) that has a value. "$$" stands for one dollar sign.
     std::string expand(std::string_view text);
@@ -25,13 +26,13 @@ private:
         bool secret = false;
     };
     Value expanded(std::string_view text);
-    void set(const std::string& name, Value value);
+    void set(std::string name, Value value);
     void addService(const api::Object& service);
     void addServices(const Sources& sources, sim::Time startedAt);
     void addOwn(const Sources& sources, const api::Container& container, Sources::Age age);
 
     std::map<std::string, Value, std::less<>> values_;
-    std::vector<std::string> order_;
+    std::vector<const decltype(values_)::value_type*> order_;
     std::size_t expandedBytes_ = 0;
 };
 
