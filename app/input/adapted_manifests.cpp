@@ -178,6 +178,16 @@ void fillPlaceholders(manifest::ManifestObject& object, base::Warnings& warnings
     }
 }
 
+// Returns the namespace of the pods that a Service would select there, or nothing.
+std::string namespaceOfPodsFor(const application::Node& node, const application::Graph& graph) {
+    const auto* service = node.as<application::Service>();
+    for (const application::Node& other : graph.nodes)
+        if (service && other.podLabels() &&
+            std::ranges::includes(*other.podLabels(), service->selector))
+            return other.id.ns;
+    return {};
+}
+
 } // namespace
 
 void adaptForDrawing(std::vector<manifest::ManifestObject>& objects, base::Warnings& warnings) {
@@ -208,6 +218,11 @@ std::set<std::string> imageNamesIn(std::vector<manifest::ManifestObject> objects
 
 std::string namespaceMeantBy(const application::Graph& graph) {
     for (const application::Problem& problem : graph.problems) {
+        if (problem.kind == application::Problem::Kind::Selector && problem.object.ns == "default")
+            if (std::string ns = namespaceOfPodsFor(*graph.find(problem.object), graph);
+                !ns.empty())
+                return ns;
+
         const api::ObjectId& missing = problem.target;
         if (graph.find(missing)) continue;
 

@@ -1,5 +1,6 @@
 #include "app/input/folder_search.h"
 
+#include "app/input/side_folders.h"
 #include "app/platform/files.h"
 #include "application/figure/call_search.h"
 #include "base/strings.h"
@@ -17,12 +18,9 @@ constexpr std::size_t mostSearchedEntries = 50'000, largestSearchedFile = 1 << 2
 bool isPassedOver(const fs::path& path, bool isFolder) {
     const std::string name = base::lowerCase(path.filename().string());
     if (isFolder)
-        return name.starts_with('.') ||
-               base::isListed(name,
-                              "__tests__ alerting bench benchmarks dashboards dist doc docs e2e "
-                              "load-test load-tests loadtest node_modules obj target test tests "
-                              "vendor venv") ||
-               name.starts_with("k6");
+        return name.starts_with('.') || namesTests(name) ||
+               base::isListed(name, "alerting bench benchmarks dashboards dist doc docs "
+                                    "node_modules obj target vendor venv");
     return base::isListed(base::lowerCase(path.extension().string()),
                           ".adoc .css .lock .log .map .md .rst .sum .svg") ||
            std::ranges::any_of(

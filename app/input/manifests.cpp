@@ -135,7 +135,7 @@ base::Result<Objects> readAdapted(const fs::path& path, const InputOptions& opti
     const bool isFolder = fs::is_directory(path, ignored);
     base::Result<Objects> objects =
         isFolder && options.adapts ? readForDrawing(path, options, read, input) : Objects();
-    if (objects && objects->empty()) objects = read(path);
+    if (objects && objects->empty()) objects = read(path, {});
 
     // The file of a secretGenerator is mostly kept out of the repository.
     if (options.adapts && isFolder && !objects &&
@@ -246,9 +246,14 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
             if (base::Status kept = checkInputsStay(options.outputs, pathsBehind(path)); !kept)
                 return kept.error();
 
-        InputOptions within = options;
-        within.root = path.string();
-        const auto read = [&](const fs::path& part) {
+        const auto read = [&](const fs::path& part, const Release& release) {
+            InputOptions within = options;
+            within.root = path.string();
+            if (!release.values.empty()) {
+                within.release = release.name;
+                within.values.insert(within.values.begin(), release.values.string());
+            }
+
             // What a folder that nobody has named fails with, becomes a warning.
             const platform::HearErrors deaf = [](const std::string&) {};
             return readPath(part, within, stop, part == path ? hear : deaf, input);

@@ -3,6 +3,7 @@
 #include "api/view/manifests.h"
 #include "app/input/folder_sources.h"
 #include "app/input/missing_charts.h"
+#include "app/input/side_folders.h"
 #include "app/input/variants.h"
 #include "app/platform/files.h"
 #include "app/platform/paths.h"
@@ -63,35 +64,19 @@ class RepositoryReader {
 public:
     RepositoryReader(const ReadPath& read, ManifestInput& input) : read_(read), input_(input) {}
 
-    void readFiles(const std::vector<std::filesystem::path>& files) {
-        std::vector<std::filesystem::path> skipped;
-        for (const std::filesystem::path& file : files)
+    void readAll(const manifest::FolderFiles& files) {
+        std::vector<std::filesystem::path> skipped, charts;
+        for (const std::filesystem::path& file : files.manifests)
             mayHoldManifests(file) ? add(file, file.parent_path()) : skipped.push_back(file);
+        for (const std::filesystem::path& folder : files.passedOver)
+            if (manifest::folderKind(folder) == manifest::FolderKind::HelmChart)
+                charts.push_back(folder);
 
-        if (skipped.size() == 1)
-            base::warn(input_.warnings, manifest::skippedFile(skipped.front().string()));
-        if (skipped.size() > 1)
-            warn({skipped.size() == 2
-                      ? MAQUETA_TEXT("Refusals",
-                                     "skipped with one more file, because they hold no manifest")
-                      : MAQUETA_TEXT(
-                            "Refusals",
-                            "skipped with {count} more files, because they hold no manifest"),
-                  {{"count", std::to_string(skipped.size() - 1)}}},
-                 skipped.front());
-    }
-
-    void buildFolders(std::vector<std::filesystem::path> folders) {
-        eraseDependencies(folders);
-
-        // Overlays repeat their base, so that one must not fall beyond the limit.
-        std::ranges::stable_sort(folders, {},
-                                 [](const auto& folder) { return folder.filename() != "base"; });
-        for (std::size_t i = 0; i < folders.size(); ++i)
-            if (i < mostBuiltFolders)
-                build(folders[i]);
-            else
-                warn(manifest::mustBeBuilt(manifest::folderKind(folders[i])), folders[i]);
+        releases_.merge(releasesOf(charts, skipped));
+        for (const auto& [chart, releases] : releases_)
+            for (const Release& release : releases) std::erase(skipped, release.values);
+        warnOfSkipped(skipped);
+        buildFolders(files.passedOver);
     }
 
     // A kustomization may need a file that is kept out of the repository. Its plain files are
@@ -123,8 +108,9 @@ public:
         for (const Variants& choice : chooseVariants(root, wanted, sources_)) tell(choice);
 
         std::vector<manifest::ManifestObject> objects;
+        std::set<std::filesystem::path> built;
         for (ManifestSource& source : sources_) {
-            if (source.isBuilt)
+            if (source.isBuilt && built.insert(source.folder).second)
                 warn({MAQUETA_TEXT("Refusals", "this folder was built and included")},
                      source.folder);
             std::ranges::move(source.objects, std::back_inserter(objects));
@@ -137,20 +123,82 @@ private:
         base::warn(input_.warnings, base::refusal(std::move(says), path.string()));
     }
 
+    void warnOfSkipped(const std::vector<std::filesystem::path>& skipped) {
+        if (skipped.size() == 1)
+            base::warn(input_.warnings, manifest::skippedFile(skipped.front().string()));
+        if (skipped.size() > 1)
+            warn({skipped.size() == 2
+                      ? MAQUETA_TEXT("Refusals",
+                                     "skipped with one more file, because they hold no manifest")
+                      : MAQUETA_TEXT(
+                            "Refusals",
+                            "skipped with {count} more files, because they hold no manifest"),
+                  {{"count", std::to_string(skipped.size() - 1)}}},
+                 skipped.front());
+    }
+
+    void buildFolders(std::vector<std::filesystem::path> folders) {
+        eraseDependencies(folders);
+
+        // Overlays repeat their base, so that one must not fall beyond the limit.
+        std::ranges::stable_sort(folders, {},
+                                 [](const auto& folder) { return folder.filename() != "base"; });
+        for (const std::filesystem::path& folder : folders)
+            if (builtFolders_++ < mostBuiltFolders)
+                build(folder);
+            else
+                warn(manifest::mustBeBuilt(manifest::folderKind(folder)), folder);
+    }
+
     // Nobody has named this folder, so it must not use the network.
     void build(const std::filesystem::path& folder) {
         const auto remote = remoteAddressesOf(folder);
         if (!remote) return base::warn(input_.warnings, remote.error());
-        if (remote->empty()) return add(folder, folder);
+        if (!remote->empty())
+            return warn(
+                {MAQUETA_TEXT("Refusals", "this folder is left out, because it would fetch "
+                                          "{addresses}. To allow that, name the folder itself"),
+                 {{"addresses", base::joined(*remote, ", ")}}},
+                folder);
+        if (releases_.contains(folder)) return addReleases(folder);
 
-        warn({MAQUETA_TEXT("Refusals", "this folder is left out, because it would fetch "
-                                       "{addresses}. To allow that, name the folder itself"),
-              {{"addresses", base::joined(*remote, ", ")}}},
-             folder);
+        const std::size_t before = sources_.size();
+        add(folder, folder);
+        if (manifest::folderKind(folder) != manifest::FolderKind::Kustomization) return;
+
+        // It may be out of date, or install a tool such as Flux, which then applies the rest.
+        if (sources_.size() == before)
+            buildBelow(folder / "overlays");
+        else if (hasWorkload(sources_.back()) && !hasOwnWorkload(sources_.back()))
+            buildBelow(folder);
     }
 
-    void add(const std::filesystem::path& path, const std::filesystem::path& folder) {
-        auto objects = read_(path);
+    void buildBelow(const std::filesystem::path& folder) {
+        std::error_code ignored;
+        if (std::filesystem::is_symlink(folder, ignored)) return;
+        const auto files = manifest::findManifestsBelow(folder);
+        if (!files) return;
+
+        const std::size_t before = sources_.size();
+        readAll({.manifests = {}, .passedOver = files->passedOver});
+        if (std::ranges::none_of(std::span(sources_).subspan(before), hasOwnWorkload))
+            sources_.resize(before);
+    }
+
+    void addReleases(const std::filesystem::path& chart) {
+        const std::vector<Release>& releases = releases_.at(chart);
+        const std::string names =
+            base::joined(releases, ", ", [](const Release& release) { return release.name; });
+        warn({MAQUETA_TEXT("Refusals", "this chart is rendered once for each file of values that "
+                                       "has an image of its own: {names}"),
+              {{"names", names}}},
+             chart);
+        for (const Release& release : releases) add(chart, chart, release);
+    }
+
+    void add(const std::filesystem::path& path, const std::filesystem::path& folder,
+             const Release& release = {}) {
+        auto objects = read_(path, release);
         if (!objects && path == folder) unbuilt_.push_back(folder);
         if (!objects) return base::warn(input_.warnings, objects.error());
 
@@ -181,6 +229,8 @@ private:
     ManifestInput& input_;
     std::vector<ManifestSource> sources_;
     std::vector<std::filesystem::path> unbuilt_;
+    std::map<std::filesystem::path, std::vector<Release>> releases_; // By chart.
+    std::size_t builtFolders_ = 0;
 };
 
 } // namespace
@@ -195,8 +245,7 @@ std::vector<manifest::ManifestObject> readRepository(const std::filesystem::path
                                                      const std::string& wantedVariant,
                                                      const ReadPath& read, ManifestInput& input) {
     RepositoryReader reader(read, input);
-    reader.readFiles(files.manifests);
-    reader.buildFolders(files.passedOver);
+    reader.readAll(files);
     reader.readUnbuilt();
     return reader.choose(root, wantedVariant);
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/input/manifests.h"
+#include "app/input/releases.h"
 #include "manifest/folder.h"
 
 #include <functional>
@@ -11,7 +12,7 @@ namespace maqueta::app {
 
 // Reads a file, or builds a folder.
 using ReadPath = std::function<base::Result<std::vector<manifest::ManifestObject>>(
-    const std::filesystem::path&)>;
+    const std::filesystem::path&, const Release&)>;
 
 // Adds its warnings and its variants to `input`.
 std::vector<manifest::ManifestObject> readRepository(const std::filesystem::path& root,

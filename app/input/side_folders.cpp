@@ -11,12 +11,30 @@ namespace {
 using Folder = std::filesystem::path;
 
 // A repository may bring what its cluster needs, such as an ingress controller.
-bool isAddOn(const ManifestSource& source) {
+bool isOfAddOn(std::string_view ns) {
     return base::isListed(
-        namespaceOf(source),
-        "argocd cert-manager external-secrets flux-system ingress-nginx istio-system jenkins "
-        "kube-system kubernetes-dashboard local-path-storage metallb-system sealed-secrets "
-        "sonarqube");
+        ns, "argocd cert-manager external-secrets flux-system ingress-nginx istio-system jenkins "
+            "kube-system kubernetes-dashboard local-path-storage metallb-system sealed-secrets "
+            "sonarqube");
+}
+
+bool isAddOn(const ManifestSource& source) {
+    return isOfAddOn(namespaceOf(source));
+}
+
+// An APIService and a Namespace lie in none, but belong to one.
+std::string homeOf(const manifest::ManifestObject& object) {
+    const api::ObjectId id = api::idOf(object.json);
+    if (id.kind == "Namespace") return id.name;
+    return id.ns.empty() ? api::Located{object.json}.text("spec.service.namespace") : id.ns;
+}
+
+std::set<std::string> namespacesWithWorkloads(const ManifestSource& source) {
+    std::set<std::string> names;
+    for (const manifest::ManifestObject& object : source.objects)
+        if (const api::ObjectId id = api::idOf(object.json); api::info(id.kind).hasPods())
+            names.insert(id.ns);
+    return names;
 }
 
 // Returns the folder of examples or tests that a source lies in, or an empty path.
@@ -25,11 +43,9 @@ Folder examplesFolderOf(const Folder& root, const ManifestSource& source) {
     for (const Folder& name : source.folder.lexically_relative(root)) {
         folder /= name;
         const std::string word = name.string();
-        if (base::isListed(word,
-                           "debug doc docs e2e jenkins old sonarqube test testdata tests tmp") ||
+        if (base::isListed(word, "debug doc docs jenkins old sonarqube tmp") || namesTests(word) ||
             word.starts_with("istio-1.") || word.starts_with("example") ||
-            word.starts_with("sample") || word.starts_with("k6") || word.contains("load-test") ||
-            word.contains("loadtest"))
+            word.starts_with("sample"))
             return folder;
     }
     return {};
@@ -45,6 +61,32 @@ std::size_t workloadsIn(const std::vector<const ManifestSource*>& sources) {
 }
 
 } // namespace
+
+bool namesTests(std::string_view folder) {
+    const std::string name = base::replaced(base::lowerCase(folder), "_", "-");
+    return base::isListed(base::trimmed(name, "-"), "cypress e2e test testdata testing tests") ||
+           name.starts_with("k6") || name.contains("load-test") || name.contains("loadtest");
+}
+
+bool hasOwnWorkload(const ManifestSource& source) {
+    return !std::ranges::all_of(namespacesWithWorkloads(source), isOfAddOn);
+}
+
+void separateAddOns(std::vector<ManifestSource>& sources) {
+    for (ManifestSource& source : std::exchange(sources, {})) {
+        const std::set<std::string> namespaces = namespacesWithWorkloads(source);
+        for (const std::string& ns : hasOwnWorkload(source) ? namespaces : decltype(namespaces)()) {
+            if (!isOfAddOn(ns)) continue;
+
+            const auto its = std::ranges::stable_partition(
+                source.objects, [&](const auto& object) { return homeOf(object) != ns; });
+            sources.push_back(
+                {source.folder, {its.begin(), its.end()}, source.isBuilt, source.path});
+            source.objects.erase(its.begin(), its.end());
+        }
+        sources.push_back(std::move(source));
+    }
+}
 
 Variants leaveOutAddOns(const Folder& root, const std::string& wanted,
                         std::vector<const ManifestSource*>& sources) {

@@ -144,6 +144,24 @@ struct Candidate {
     }
 };
 
+// A variant may have folders for its stores and its gateway, in a namespace of its own.
+bool isPartOfVariant(const Candidate& part, const Candidate& chosen,
+                     const std::vector<Candidate>& all) {
+    const auto isRepeated = [&](const auto& workload) {
+        const auto& [ns, name] = workload.first;
+        const auto isThere = [&](const auto& other) { return other.first.first == ns; };
+        const auto isNamesake = [&](const auto& other) { return other.first.second == name; };
+        const auto isVariantThere = [&](const Candidate& other) {
+            return std::ranges::any_of(other.workloads, isThere) &&
+                   other.sharesMostNamesWith(chosen);
+        };
+        return std::ranges::any_of(chosen.workloads, isNamesake) &&
+               std::ranges::none_of(chosen.workloads, isThere) &&
+               std::ranges::any_of(all, isVariantThere);
+    };
+    return !part.workloads.empty() && std::ranges::all_of(part.workloads, isRepeated);
+}
+
 void markFragment(Candidate& candidate, const std::vector<Candidate>& all) {
     std::set<std::string> ofVariants;
     bool hasLargerVariant = false;
@@ -272,8 +290,9 @@ public:
 
         std::vector<const Candidate*> taken;
         for (const Candidate& candidate : candidates) {
-            const auto same = std::ranges::find_if(
-                taken, [&](const Candidate* other) { return candidate.repeats(*other); });
+            const auto same = std::ranges::find_if(taken, [&](const Candidate* other) {
+                return candidate.repeats(*other) || isPartOfVariant(candidate, *other, candidates);
+            });
             same == taken.end() ? taken.push_back(&candidate)
                                 : leaveOut(candidate.folder, (*same)->folder);
         }
@@ -440,6 +459,8 @@ std::string lastNameOf(const std::filesystem::path& path) {
 
 std::vector<Variants> chooseVariants(const Folder& root, const std::string& wanted,
                                      std::vector<ManifestSource>& sources) {
+    separateAddOns(sources);
+
     std::vector<const ManifestSource*> all;
     for (ManifestSource& source : sources) {
         source.images = imageNamesIn(source.objects);

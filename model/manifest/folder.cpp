@@ -56,11 +56,14 @@ FolderKind folderKind(const fs::path& folder) {
 }
 
 base::Result<FolderFiles> findManifests(const fs::path& folder) {
-    FolderFiles found;
     if (folderKind(folder) != FolderKind::Plain)
-        found.passedOver.push_back(folder);
-    else if (const base::Status walked = walk(folder, found); !walked)
-        return walked.error();
+        return FolderFiles{.manifests = {}, .passedOver = {folder}};
+    return findManifestsBelow(folder);
+}
+
+base::Result<FolderFiles> findManifestsBelow(const fs::path& folder) {
+    FolderFiles found;
+    if (const base::Status walked = walk(folder, found); !walked) return walked.error();
     return found;
 }
 

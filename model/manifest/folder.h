@@ -24,6 +24,8 @@ struct FolderFiles {
 // The manifests below a folder: *.yaml, *.yml and *.json, in capitals, too; hidden files and
 // folders are left out.
 base::Result<FolderFiles> findManifests(const std::filesystem::path& folder);
+// The same, but it looks into the folder even if that is a chart or a kustomization.
+base::Result<FolderFiles> findManifestsBelow(const std::filesystem::path& folder);
 
 // The warning for a file that holds something else.
 base::Error skippedFile(const std::string& file);

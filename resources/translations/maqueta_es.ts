@@ -1514,10 +1514,6 @@
         <translation>hosts de {domain}</translation>
     </message>
     <message>
-        <source>All pods are up.</source>
-        <translation>Todos los pods están en pie.</translation>
-    </message>
-    <message>
         <source>Short of pods: {lacking}.</source>
         <translation>Con pods de menos: {lacking}.</translation>
     </message>
@@ -1536,6 +1532,18 @@
     <message>
         <source>not in this namespace</source>
         <translation>no está en este namespace</translation>
+    </message>
+    <message>
+        <source>Most Services are {type}s.</source>
+        <translation>La mayoría de los Services son de tipo {type}.</translation>
+    </message>
+    <message>
+        <source>no autoscaler</source>
+        <translation>sin autoscaler</translation>
+    </message>
+    <message>
+        <source>Autoscalers keep {range}.</source>
+        <translation>Los autoescaladores mantienen {range}.</translation>
     </message>
 </context>
 <context>
@@ -4872,6 +4880,14 @@
     <message>
         <source>%1 more problems are like this one.</source>
         <translation>Hay %1 problemas más como este.</translation>
+    </message>
+    <message>
+        <source>All pods are up.</source>
+        <translation>Todos los pods están en pie.</translation>
+    </message>
+    <message>
+        <source>The application has recovered.</source>
+        <translation>La aplicación se ha recuperado.</translation>
     </message>
 </context>
 <context>
@@ -13690,6 +13706,10 @@
     <message>
         <source>its chart cannot be rendered with the default values, so it is rendered with these</source>
         <translation>su chart no se puede generar con los valores predeterminados, así que se genera con estos</translation>
+    </message>
+    <message>
+        <source>this chart is rendered once for each file of values that has an image of its own: {names}</source>
+        <translation>este chart se genera una vez por cada archivo de valores que tiene su propia imagen: {names}</translation>
     </message>
 </context>
 <context>

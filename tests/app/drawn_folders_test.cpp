@@ -12,6 +12,10 @@ class DrawnFoldersTest : public maqueta::tests::RepositoryTest {
         for (const QByteArray& name : names.split(' ')) all += workload(name);
         return all;
     }
+    static QByteArray within(const QByteArray& ns, const QByteArray& name) {
+        return workload(name).replace("{name: " + name + '}',
+                                      "{name: " + name + ", namespace: " + ns + '}');
+    }
     static QByteArray ingress(const QByteArray& ns, const QByteArray& service) {
         return "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: to-" +
                service + ", namespace: '" + ns +
@@ -62,6 +66,80 @@ private Q_SLOTS:
 
         QVERIFY(run("--apply tour --at 1m --to tour.yaml").errors.contains("values-prod.yaml"));
         QVERIFY(read("tour.yaml").contains("example/final"));
+    }
+
+    void aChartIsRenderedForEachProgramThatHasValues() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        writeChart("dock/chart", workload("'{{ .Release.Name }}'", "'{{ .Values.image }}'"));
+        writeIn("dock/chart/values.yaml", "{image: example/any, port: 80}");
+        writeIn("dock/chart/values-cranes.yaml", "image: example/cranes:1");
+        writeIn("dock/ships/values-dev.yaml", "{image: 'example/ships:1', port: 80}");
+        writeIn("dock/ships/values-prod.yaml", "image: example/ships:2");
+        writeIn("dock/ci/build.yaml", "{image: example/builder, script: make, stage: one}");
+
+        QVERIFY(draw("--apply dock --no-state --to dock.json").errors.contains(": cranes, ships"));
+        QCOMPARE(read("dock.json").count("{\"id\":\"Deployment/"), 2);
+    }
+
+    void theEnvironmentsOfAChartAreNoPrograms() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        writeChart("pier/chart", workload("web", "'{{ .Values.image }}'"));
+        writeIn("pier/chart/values.yaml", "image: example/web");
+        writeIn("pier/chart/values-dev.yaml", "image: example/web-draft");
+        writeIn("pier/chart/values-prod.yaml", "image: example/web-final");
+
+        run("--apply pier --at 1m --to pier.yaml");
+        QVERIFY(read("pier.yaml").contains("'example/web'"));
+    }
+
+    void aKustomizationThatInstallsFluxLeadsToItsSubfolders() {
+        if (QStandardPaths::findExecutable("kubectl").isEmpty()) QSKIP("there is no kubectl");
+        writeIn("cabs/k8s/kustomization.yaml", "resources: [flux.yaml]");
+        writeIn("cabs/k8s/flux.yaml", within("flux-system", "source"));
+        writeIn("cabs/k8s/apps/rides/kustomization.yaml", "resources: [all.yaml]");
+        writeIn("cabs/k8s/apps/rides/all.yaml", workload("rides"));
+
+        draw("--apply cabs --no-state --to cabs.json");
+        QVERIFY(read("cabs.json").contains("/rides") && !read("cabs.json").contains("/source"));
+    }
+
+    void theOverlaysOfAStaleKustomizationAreBuilt() {
+        if (QStandardPaths::findExecutable("kubectl").isEmpty()) QSKIP("there is no kubectl");
+        writeIn("cars/k8s/kustomization.yaml", "resources: [gone.yaml]");
+        writeIn("cars/k8s/overlays/prod/kustomization.yaml", "resources: [all.yaml]");
+        writeIn("cars/k8s/overlays/prod/all.yaml", workload("repairs"));
+
+        draw("--apply cars --no-state --to cars.json");
+        QVERIFY(read("cars.json").contains("/repairs"));
+    }
+
+    void aVariantTakesItsFoldersOfStoresAlong() {
+        const auto store = [](const QByteArray& ns) {
+            return within(ns, "db").replace("example/db:1", "postgres:18");
+        };
+        writeIn("gym/whole/all.yaml", within("one", "desk") + within("one", "cups") + store("one"));
+        writeIn("gym/programs/all.yaml", within("two", "desk") + within("two", "cups"));
+        writeIn("gym/stores/all.yaml", store("two"));
+
+        draw("--apply gym --no-state --to gym.json");
+        QVERIFY(read("gym.json").contains("/one/db") && !read("gym.json").contains("/two/"));
+    }
+
+    void anAddOnInTheApplicationsFileIsLeftOut() {
+        writeIn("film/all.yaml", workload("reviews") + within("kube-system", "metrics"));
+
+        QVERIFY(draw("--apply film --no-state --to film.json").errors.contains("kube-system"));
+        QVERIFY(read("film.json").contains("/reviews") && !read("film.json").contains("/metrics"));
+    }
+
+    void aServiceWithoutNamespaceJoinsItsPods() {
+        write("talks.yaml",
+              within("talks", "hall") +
+                  "---\n{apiVersion: v1, kind: Service, "
+                  "metadata: {name: door}, spec: {selector: {app: hall}, ports: [{port: 80}]}}");
+
+        draw("--apply talks.yaml --no-state --to talks.json");
+        QVERIFY(read("talks.json").contains("Service/talks/door"));
     }
 
     void aChartJoinsTheNamespaceOfTheRest() {

@@ -1,0 +1,111 @@
+#include "app/input/releases.h"
+
+#include "api/validation/name_rules.h"
+#include "api/view/manifests.h"
+#include "app/input/links.h"
+#include "app/platform/files.h"
+#include "base/strings.h"
+#include "manifest/read_file.h"
+#include "yaml/yaml.h"
+
+#include <algorithm>
+
+namespace maqueta::app {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t largestValues = 256 << 10; // bytes
+constexpr std::size_t mostReleases = 40;
+
+// Returns null unless the file is a map with an image.
+base::Json valuesIn(const fs::path& file) {
+    std::error_code ignored;
+    if (!manifest::endsIn(file, {".yaml", ".yml"}) || fs::is_symlink(file, ignored)) return {};
+
+    const auto text = platform::readPlainFile(file.string(), largestValues);
+    if (!text || !text->contains("image")) return {};
+
+    base::Warnings unheard;
+    const auto read = manifest::parseYaml(*text, {}, manifest::YamlRoot::Map, &unheard);
+    return read && read->size() == 1 ? read->front().json : base::Json();
+}
+
+// Without its registry and its tag.
+std::string programIn(const base::Json& values) {
+    for (const char* path : {"image.repository", "image.name", "image", "deployment.image"})
+        if (const std::string image = api::Located{values}.text(path); !image.empty())
+            return std::string(
+                base::cut(std::string_view(image).substr(image.rfind('/') + 1), ':').first);
+    return {};
+}
+
+// Returns the share of the keys that the chart knows.
+double fitOf(const base::Json& values, const base::Json& defaults) {
+    std::size_t known = 0;
+    for (const auto& item : values.items()) known += defaults.contains(item.key()) ? 1U : 0U;
+    return double(known) / double(values.size());
+}
+
+// "values-orders.yaml" and "orders/values-prod.yaml" both give "orders".
+std::string releaseNameOf(const fs::path& file) {
+    for (const fs::path& name : {file.stem(), file.parent_path().filename()}) {
+        const std::string lower = base::lowerCase(name.string());
+        std::vector<std::string_view> words = base::wordsOf(lower, "-_.");
+        std::erase_if(words, [](std::string_view word) {
+            return base::isListed(
+                word, "dev helm local prod production qa stage staging test uat value values");
+        });
+
+        std::string release = base::joined(words, "-");
+        if (api::dns1123LabelErrors(release).empty()) return release;
+    }
+    return {};
+}
+
+} // namespace
+
+std::map<fs::path, std::vector<Release>> releasesOf(const std::vector<fs::path>& charts,
+                                                    std::vector<fs::path> files) {
+    constexpr double leastFit = 0.7;
+    std::map<fs::path, base::Json> defaults;
+    for (const fs::path& chart : charts) {
+        defaults[chart] = valuesIn(chart / "values.yaml");
+
+        std::error_code ignored;
+        for (const fs::path& file : filesOfChart(chart, ignored))
+            if (const fs::path first = *file.lexically_relative(chart).begin();
+                !base::isListed(first.string(), "charts crds templates values.yaml"))
+                files.push_back(file);
+    }
+    if (defaults.empty()) return {};
+    std::ranges::sort(files);
+
+    std::map<fs::path, std::map<std::string, Release>> byProgram;
+    for (const fs::path& file : files) {
+        const base::Json values = valuesIn(file);
+        const std::string program = programIn(values);
+        if (program.empty()) continue;
+
+        const auto fitTo = [&](const auto& chart) {
+            const bool isInside = *file.lexically_relative(chart.first).begin() != "..";
+            return isInside ? 2 : fitOf(values, chart.second);
+        };
+        if (const auto best = std::ranges::max_element(defaults, {}, fitTo);
+            fitTo(*best) >= leastFit)
+            byProgram[best->first].try_emplace(program, releaseNameOf(file), file);
+    }
+
+    // Environments may have different images too, but their files give no different names.
+    std::map<fs::path, std::vector<Release>> releases;
+    for (const auto& [chart, programs] : byProgram) {
+        std::vector<Release> its;
+        for (const auto& [program, release] : programs)
+            if (!release.name.empty() && !base::findBy(its, &Release::name, release.name))
+                its.push_back(release);
+        if (its.size() > 1 && its.size() <= mostReleases) releases[chart] = std::move(its);
+    }
+    return releases;
+}
+
+} // namespace maqueta::app
