@@ -1,35 +1,9 @@
 // The first figure of a repository has the calls that its files state, and no others.
 #include "app/repository.h"
-#include "base/json.h"
 #include "test_program.h"
-
-using maqueta::base::Json;
 
 class FoundCallsTest : public maqueta::tests::RepositoryTest {
     Q_OBJECT
-
-    // Returns each call as "web>db", with "?" behind a guess and with the place of a find.
-    QString callsIn(const QString& file) const {
-        QStringList calls;
-        const Json figure = Json::parse(read(file).toStdString());
-        for (const Json& edge : figure["edges"]) {
-            const auto nameOf = [&](const char* end) {
-                return QString::fromStdString(edge[end].get<std::string>()).section('/', -1);
-            };
-            if (edge["type"] != "calls" && edge["type"] != "may-call") continue;
-
-            calls << nameOf("from") + '>' + nameOf("to") + (edge.contains("guessed") ? "?" : "");
-            if (edge.contains("file"))
-                calls.last() += QString::fromStdString('@' + edge["file"].get<std::string>() + ':' +
-                                                       edge["line"].dump());
-        }
-        return calls.join(' ');
-    }
-
-    static QByteArray settings(const QByteArray& data) {
-        return "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: all}, data: {" + data +
-               "}}\n";
-    }
 
 private Q_SLOTS:
     void theSettingsOfOthersAreNotAWorkloadsOwn() {

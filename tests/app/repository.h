@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/program.h"
+#include "base/json.h"
 
 #include <QDir>
 
@@ -34,6 +35,29 @@ protected:
     void writeIn(const QString& path, const QByteArray& text) const {
         QVERIFY(QDir(folder_.path()).mkpath(path.section('/', 0, -2)));
         write(path, text);
+    }
+
+    // Returns each call as "web>db", with "?" behind a guess and with the place of a find.
+    QString callsIn(const QString& file) const {
+        QStringList calls;
+        const base::Json figure = base::Json::parse(read(file).toStdString());
+        for (const base::Json& edge : figure["edges"]) {
+            const auto nameOf = [&](const char* end) {
+                return QString::fromStdString(edge[end].get<std::string>()).section('/', -1);
+            };
+            if (edge["type"] != "calls" && edge["type"] != "may-call") continue;
+
+            calls << nameOf("from") + '>' + nameOf("to") + (edge.contains("guessed") ? "?" : "");
+            if (edge.contains("file"))
+                calls.last() += QString::fromStdString('@' + edge["file"].get<std::string>() + ':' +
+                                                       edge["line"].dump());
+        }
+        return calls.join(' ');
+    }
+
+    static QByteArray settings(const QByteArray& data) {
+        return "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: all}, data: {" + data +
+               "}}\n";
     }
 };
 

@@ -3,7 +3,6 @@
 #include "api/view/manifests.h"
 #include "application/figure/guesses.h"
 #include "application/figure/other_kinds.h"
-#include "application/figure/side_file.h"
 #include "application/figure/source_lines.h"
 #include "application/figure/tiers.h"
 #include "application/finding/addresses.h"
@@ -17,6 +16,10 @@ namespace {
 // Programs have its address only to link to its pages.
 bool isDashboard(const Node& node) {
     return isMonitor(node) && (node.id.name.contains("grafana") || node.id.name.contains("kibana"));
+}
+
+bool isLocalHost(std::string_view host) {
+    return host == "localhost" || host == "127.0.0.1";
 }
 
 // A router calls for visitors, and is named after its target.
@@ -50,6 +53,8 @@ CallSearch::CallSearch(const Graph& graph)
 
         behind_[edge.from].insert(edge.to);
         listeners_[edge.port].insert(edge.to);
+        for (const ServicePort& port : graph.find(edge.from)->as<Service>()->ports)
+            if (port.nodePort != 0) nodePorts_[port.nodePort] = edge.to;
     }
     for (const auto& [caller, service] : std::set(certainCalls_))
         for (const ObjectId& workload : behind_[service]) certainCalls_.emplace(caller, workload);
@@ -103,75 +108,8 @@ void CallSearch::read(const std::string& path, std::string_view text) {
         for (FoundCall& call : shared_.callsIn(text, find)) add(std::move(call));
 
     isManifest ? readCustomObjects(text, find) : readText(text, find);
-    if (isManifest && !given_.missingKeys().empty()) readMissingKeys(text, find);
-}
-
-void CallSearch::readLibraries(std::string_view text, FoundCall find) {
-    const bool hasOwnDatabase =
-        std::ranges::any_of(base::wordsOf("h2database hsqldb sqlite Sqlite InMemory"),
-                            [&](std::string_view library) { return text.contains(library); });
-
-    shared_.noteLibraryList(find.from);
-    for (const std::string_view whole : base::split(text, '\n')) {
-        const std::string_view line = base::trimmed(whole);
-        ++find.line;
-        const bool isProse =
-            find.file.ends_with("pom.xml") ? !line.contains("<artifactId>") : isCommentLine(line);
-        const std::string_view product = isProse ? "" : productOfLibrary(line);
-        if (product.empty() || line.ends_with("// indirect")) continue;
-
-        if (!find.from.empty())
-            readClient(product, hasOwnDatabase, find);
-        else if (isOfLibrary(find.file))
-            shared_.noteCommonClient(product);
-    }
-}
-
-// The client of a product calls the one such store that the application has for it.
-void CallSearch::readClient(std::string_view product, bool hasOwnDatabase, FoundCall find) {
-    const std::vector<const Node*> meant = stores_.storesFor(find.from, product);
-    if (meant.size() == 1) return addCallOfStore(std::move(find), *meant.front());
-    if (!meant.empty() || stores_.has(product)) return;
-
-    // A queue is more often an option, so its address has to be in settings that are missing.
-    find.to = externalId(std::string(product));
-    find.outside = outsideServerAt({}, 0, product);
-    const bool isUsed =
-        find.outside == Outside::Queue
-            ? given_.lacksSettings(find.from) && !stores_.callsSuch(find.from, product)
-            : isDatabase(product) && !hasOwnDatabase && !stores_.callsSuch(find.from, {});
-    if (isUsed) loneClients_.try_emplace({find.from, find.outside}, find);
-}
-
-// Programs also wait for those that they never call, but hardly for such a store.
-void CallSearch::readDependency(std::string_view line, const FoundCall& find) {
-    const Node& caller = *graph_.find(find.from);
-    const std::set<ObjectId>& behind = behind_[serviceAt(base::trimmed(line, "-:\"' "), find.from)];
-    if (behind.size() == 1 && isKnownStore(*graph_.find(*behind.begin())) && !isRegistry(caller) &&
-        !isMonitor(caller) && !runsInBrowser(caller))
-        addCallOfStore(find, *graph_.find(*behind.begin()));
-}
-
-// Lists of libraries and dependencies are often copied, so they do not count where the manifests
-// give the store's address only to others.
-bool CallSearch::mayHaveAddressOf(const Node& store, const ObjectId& caller) const {
-    const auto isGivenIt = [&](const auto& call) {
-        return call.second == store.id && !call.first.kind.ends_with("Job") &&
-               productIn(call.first.name) != productOf(store);
-    };
-    return !shared_.keyOf(caller, store.id).empty() || given_.lacksSettings(caller) ||
-           certainCalls_.contains({caller, store.id}) ||
-           std::ranges::none_of(certainCalls_, isGivenIt);
-}
-
-// The caller then reads the key of shared settings that has this store, even if no source names it.
-void CallSearch::addCallOfStore(FoundCall find, const Node& store) {
-    if (!mayHaveAddressOf(store, find.from)) return;
-
-    find.to = store.id;
-    find.key = shared_.keyOf(find.from, store.id);
-    if (find.from.kind != "Job") shared_.noteUsed(store.id);
-    if (!find.key.empty() || !stores_.callsSuch(find.from, productOf(store))) add(std::move(find));
+    const bool hasSettings = text.contains("\ndata:") || text.contains("\nstringData:");
+    if (isManifest && hasSettings && !given_.missingKeys().empty()) readMissingKeys(text, find);
 }
 
 // A Secret is often kept out of the manifests, and an example of it lies beside them.
@@ -198,27 +136,17 @@ void CallSearch::readVariables(std::string_view line, const FoundCall& find) {
             (given_.takesWholeSecret(find.from) || given_.isLeftBlank(find.from, call.key)))
             readStoreVariable(call);
 
-        call.to = targetOfVariable(find.from, call.key);
+        call.to = targetOfVariable(call);
         if (!call.to.empty()) add(std::move(call));
-    }
-}
-
-void CallSearch::readStoreVariable(const FoundCall& find) {
-    const bool isKnown = given_.valueOf(find.from, find.key) ||
-                         callsOutside(find.from, outsideServerAt({}, 0, find.key));
-    if (isKnown) return;
-
-    if (std::optional<FoundCall> call = stores_.callBy(find.from, find.key)) {
-        call->file = find.file;
-        call->line = find.line;
-        add(*std::move(call));
     }
 }
 
 // The kubelet gives each pod a variable such as ORDERS_SERVICE_HOST for each Service. One such as
 // ORDERS_URL names its target too, where the manifests do not have its value.
-ObjectId CallSearch::targetOfVariable(const ObjectId& caller, const std::string& key) const {
+ObjectId CallSearch::targetOfVariable(const FoundCall& find) const {
     constexpr std::string_view ofKubelet = "_SERVICE_HOST";
+    const ObjectId& caller = find.from;
+    const std::string& key = find.key;
     const std::string lower = base::lowerCase(key);
     if (key.ends_with(ofKubelet))
         if (ObjectId service = serviceAt(lower.substr(0, key.size() - ofKubelet.size()), caller);
@@ -226,8 +154,10 @@ ObjectId CallSearch::targetOfVariable(const ObjectId& caller, const std::string&
             return service;
 
     const bool isOfBuild = base::isListed(base::cut(key, '_').first, "NEXT REACT VITE VUE");
-    const bool isGivenElsewhere = isOfBuild ? !callsAny(caller) : given_.takesWholeSecret(caller);
-    if (!isGivenElsewhere || !finding::namesServer(key) || finding::isForBrowsers(key) ||
+    const bool saysService = key.contains("_SERVICE_") && isProgramCode(find.file);
+    const bool mayBeGiven =
+        isOfBuild ? !callsAny(caller) : given_.takesWholeSecret(caller) || saysService;
+    if (!mayBeGiven || !finding::namesServer(key) || finding::isForBrowsers(key) ||
         namesStore(key) || given_.valueOf(caller, key))
         return {};
 
@@ -286,7 +216,10 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
 
 // A developer's computer and a Compose file have other names for the same servers.
 ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port, const ObjectId& caller) {
-    const bool isLocal = host == "localhost" || host == "127.0.0.1";
+    if (const auto open = nodePorts_.find(port); open != nodePorts_.end())
+        return runsInBrowser(*graph_.find(caller)) ? open->second : ObjectId();
+
+    const bool isLocal = isLocalHost(host);
     if (host.ends_with('.') || host.contains(".svc")) host = base::cut(host, '.').first;
     if (!isLocal && host.contains('.')) return {};
 
@@ -356,30 +289,14 @@ void CallSearch::readHost(std::string_view host, std::string_view before, std::s
         find.port = portAtStartOf(after);
 
     const bool meansItself = host == "localhost" && find.file.contains("compose");
-    if (find.to.empty() && isAddress && !find.from.empty() && !meansItself)
+    const bool isInManifests = !isLocalHost(host) && given_.valueOf(find.from, find.key);
+    if (find.to.empty() && isAddress && !find.from.empty() && !meansItself && !isInManifests)
         find.to = workloadAt(host, portAtStartOf(after), find.from);
 
     const bool isDaprId =
         find.to.kind != "Service" && before.ends_with('"') && after.starts_with('"');
     if (!find.to.empty() && (isAddress || isDaprId || isGivenAsHost(before, after)))
         add(std::move(find));
-}
-
-// The manifests override a default in the sources, so a caller with such a server gets no other.
-void CallSearch::readOutside(std::string_view line, FoundCall find) {
-    find.key = keyOfLine(line);
-    if (find.key.empty()) return;
-
-    for (const auto& address : finding::addressesIn(line, {}, finding::TextSort::File)) {
-        find.outside = outsideServerAt(address.scheme, 0, {});
-        if (find.outside == Outside::No || isPlaceholderHost(address.host) ||
-            !serviceAt(address.host, find.from).empty() || hasServer(find.from, find.outside))
-            continue;
-
-        find.to = outside_.idOf(address.host, find.key, address.scheme);
-        find.isAddress = true;
-        add(find);
-    }
 }
 
 // The value that the manifests give a variable replaces that of any other file.
@@ -391,31 +308,6 @@ bool CallSearch::isOverridden(const FoundCall& find, std::string_view host) cons
 bool CallSearch::callsAny(const ObjectId& caller) const {
     const auto first = certainCalls_.lower_bound({caller, {}});
     return first != certainCalls_.end() && first->first == caller;
-}
-
-bool CallSearch::hasServer(const ObjectId& caller, Outside what) const {
-    const auto isSuch = [&](const ObjectId& workload) {
-        const Node& node = *graph_.find(workload);
-        return isKnownStore(node) && isQueue(node) == (what == Outside::Queue);
-    };
-    for (const auto& [service, workloads] : behind_)
-        if (certainCalls_.contains({caller, service}) && std::ranges::any_of(workloads, isSuch))
-            return true;
-    return callsOutside(caller, what);
-}
-
-// A cache does not take the place of a database.
-bool CallSearch::hasOtherServer(const ObjectId& caller, const Node& store) {
-    const Outside what = isQueue(store) ? Outside::Queue : Outside::Store;
-    const std::string_view product = productOf(store);
-    return hasServer(caller, what) &&
-           (product.empty() || callsOutside(caller, what) || stores_.callsSuch(caller, product));
-}
-
-bool CallSearch::callsOutside(const ObjectId& caller, Outside what) const {
-    return std::ranges::any_of(graph_.foundCalls, [&](const FoundCall& call) {
-        return call.from == caller && call.outside == what;
-    });
 }
 
 void CallSearch::add(FoundCall find) {
@@ -469,6 +361,19 @@ void CallSearch::addCallsOfTwins(Finds& finds) const {
     }
 }
 
+// It does not tell who runs it, so it confirms only the guesses that are likely by themselves.
+void CallSearch::addCallsOfCommonCode(Finds& finds) const {
+    const std::vector<FoundCall> calls = shared_.callsOfCommonCode(names_);
+    if (calls.empty()) return;
+
+    Graph graph = graph_;
+    dropUnlikelyGuesses(graph);
+    const SharedKeys likely(graph);
+    for (const FoundCall& call : calls)
+        if (!likely.keyOf(call.from, call.to).empty())
+            finds.try_emplace({call.from.text(), call.to}, call);
+}
+
 // A program that names other addresses in its code would name this one too.
 bool CallSearch::isUnreadExample(const FoundCall& find) const {
     const auto keys = keysInCode_.find(find.from);
@@ -483,8 +388,7 @@ std::vector<FoundCall> CallSearch::finds() const {
         return shared_.isCopiedLibrary(each.second) || isUnreadExample(each.second);
     });
     addCallsOfTwins(finds);
-    for (const FoundCall& call : shared_.callsOfCommonCode(names_))
-        finds.try_emplace({call.from.text(), call.to}, call);
+    addCallsOfCommonCode(finds);
 
     std::vector<FoundCall> all;
     for (const auto& [key, find] : finds) all.push_back(find);

@@ -8,6 +8,7 @@
 #include "application/figure/shared_keys.h"
 #include "application/figure/store_guesses.h"
 #include "application/figure/workload_names.h"
+#include "application/finding/addresses.h"
 #include "application/graph.h"
 
 namespace maqueta::application {
@@ -36,7 +37,7 @@ private:
     void readMissingKeys(std::string_view text, FoundCall find);
     void readVariables(std::string_view line, const FoundCall& find);
     void readStoreVariable(const FoundCall& find);
-    ObjectId targetOfVariable(const ObjectId& caller, const std::string& key) const;
+    ObjectId targetOfVariable(const FoundCall& find) const;
 
     ObjectId serviceAt(std::string_view host, const ObjectId& caller) const;
     ObjectId workloadAt(std::string_view host, std::int32_t port, const ObjectId& caller);
@@ -45,6 +46,7 @@ private:
     void readHost(std::string_view host, std::string_view before, std::string_view after,
                   FoundCall find);
     void readOutside(std::string_view line, FoundCall find);
+    void readStoreWithoutManifests(const finding::Address& address, FoundCall find);
     bool callsAny(const ObjectId& caller) const; // For certain.
     bool mayHaveAddressOf(const Node& store, const ObjectId& caller) const;
     bool callsOutside(const ObjectId& caller, Outside what) const;
@@ -57,6 +59,7 @@ private:
 
     using Finds = std::map<std::pair<std::string, ObjectId>, FoundCall>; // By caller, and target.
     void addCallsOfTwins(Finds& finds) const;
+    void addCallsOfCommonCode(Finds& finds) const;
 
     const Graph& graph_;
     std::multimap<std::string, ObjectId, std::less<>> services_; // By name.
@@ -70,6 +73,7 @@ private:
     SharedKeys shared_;
     StoreGuesser stores_;
     std::map<std::int32_t, std::set<ObjectId>> listeners_; // By port.
+    std::map<std::int32_t, ObjectId> nodePorts_;           // The workload behind each.
     std::set<ObjectId> haveOwnCode_;
     std::map<ObjectId, std::set<std::string>> keysInCode_; // Those that name a server.
     Finds finds_; // A file stands for a caller that is not known.

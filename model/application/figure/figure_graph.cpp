@@ -20,6 +20,35 @@ bool looksLikeHelmTest(const Node& node) {
            api::Located{*node.manifest}.text("spec.restartPolicy") == "Never";
 }
 
+// A figure keeps what a person has corrected, and the boxes that it was saved with.
+bool isKept(const ObjectId& id, const SideFile& side) {
+    return isCorrected(id, side) || side.layout.boxes.contains(id.text()) ||
+           side.layout.boxes.contains(entryIdOf(id).text());
+}
+
+bool looksLikeTest(const Node& node) {
+    std::vector<std::string_view> words = base::wordsOf(node.id.name, "-");
+    if (node.id.kind == "Job" && words.size() > 2) words = {words.front(), words.back()};
+
+    return base::isListed(node.id.kind, "Job Pod") &&
+           std::ranges::any_of(words, [](std::string_view word) {
+               return base::isListed(word, "debug e2e test tests");
+           });
+}
+
+// They try the application out, and are no part of it.
+void hideTests(Graph& graph, const SideFile& side) {
+    const auto isTest = [&](const Node& node) {
+        return looksLikeTest(node) && !isKept(node.id, side);
+    };
+    const auto isLasting = [](const Node& node) {
+        return node.as<Workload>() && !base::isListed(node.id.kind, "Job Pod");
+    };
+
+    if (std::ranges::count_if(graph.nodes, isLasting) > 1) graph.hide(isTest);
+    graph.hide(looksLikeHelmTest);
+}
+
 void findMisspeltAccounts(Graph& graph) {
     std::map<std::string, std::vector<std::string>> accounts; // By namespace.
     for (const ObjectId& id : graph.leftOut)
@@ -56,6 +85,8 @@ public:
             !graph_.find(problem.object)->podLabels())
             return {};
 
+        if (ObjectId ofChart = serviceOfReleaseCalled(asked); !ofChart.empty()) return ofChart;
+
         const ObjectId workload = workloadCalled(asked.name);
         const auto named = services_.find(workload);
         if (named == services_.end() && workload.name == asked.name && workload.ns == asked.ns)
@@ -77,6 +108,15 @@ public:
     }
 
 private:
+    // "release-name-redis" is "redis" or "shop-redis" once the chart is installed.
+    ObjectId serviceOfReleaseCalled(const ObjectId& asked) const {
+        for (std::string_view rest = asked.name; !rest.empty(); rest = base::cut(rest, '-').second)
+            if (ObjectId id{"Service", asked.ns, "release-name-" + std::string(rest)};
+                graph_.find(id))
+                return id;
+        return {};
+    }
+
     // A store is known by its product too, so "shop-kafka" means the only Kafka.
     ObjectId workloadCalled(const std::string& name) const {
         if (ObjectId named = names_.named(name); !named.empty()) return named;
@@ -191,8 +231,7 @@ void dropRoutersOfAbsentTools(Graph& graph, const SideFile& side) {
 
     graph.remove([&](const Node& node) {
         return base::isListed(node.id.kind, "HTTPRoute Ingress") && node.id.ns != "default" &&
-               !haveParts.contains(node.id.ns) && !isCorrected(node.id, side) &&
-               !side.layout.boxes.contains(entryIdOf(node.id).text());
+               !haveParts.contains(node.id.ns) && !isKept(node.id, side);
     });
 }
 
@@ -202,7 +241,9 @@ void dropSecondControllers(Graph& graph, const SideFile& side) {
     for (const Node& custom : graph.nodes) {
         if (!custom.as<Other>() || !custom.podLabels() || isCorrected(custom.id, side)) continue;
 
-        const Labels own = labelsAt(api::Located{*custom.manifest}.at("spec.selector.matchLabels"));
+        const api::Located selector = api::Located{*custom.manifest}.at("spec.selector");
+        const Labels own = labelsAt(
+            selector.value.contains("matchLabels") ? selector.at("matchLabels") : selector);
         const auto hasItsPods = [&](const Node& node) {
             return node.as<Workload>() && api::info(node.id.kind).workload.scales() &&
                    node.id.ns == custom.id.ns && std::ranges::includes(*node.podLabels(), own);
@@ -210,6 +251,30 @@ void dropSecondControllers(Graph& graph, const SideFile& side) {
         if (!own.empty() && std::ranges::any_of(graph.nodes, hasItsPods)) seconds.insert(custom.id);
     }
     graph.remove([&](const Node& node) { return seconds.contains(node.id); });
+}
+
+// The lines of an Istio Gateway say all that its VirtualServices do.
+void joinRoutesToGateways(Graph& graph, const SideFile& side) {
+    std::multimap<ObjectId, ObjectId> gateways; // By VirtualService.
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Routes && edge.to.kind == "VirtualService" &&
+            graph.find(edge.from)->as<Other>() && !isKept(edge.to, side))
+            gateways.emplace(edge.to, edge.from);
+    if (gateways.empty()) return;
+
+    for (Edge edge : std::vector(graph.edges))
+        for (auto [at, end] = gateways.equal_range(edge.from); at != end; ++at) {
+            edge.from = at->second;
+            if (edge.type == EdgeType::Routes) graph.edges.push_back(edge);
+        }
+    for (const auto& [route, gateway] : gateways)
+        std::ranges::copy(
+            graph.find(route)->as<Other>()->lines,
+            std::back_inserter(
+                std::get<Other>(std::ranges::find(graph.nodes, gateway, &Node::id)->facts).lines));
+
+    graph.remove([&](const Node& node) { return gateways.contains(node.id); });
+    graph.sort();
 }
 
 // The pods of a Job may have the labels of a server, and serve nothing.
@@ -254,7 +319,7 @@ void hideProblems(Graph& graph) {
 } // namespace
 
 Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& side) {
-    if (detail != Detail::Full) graph.hide(looksLikeHelmTest);
+    if (detail != Detail::Full) hideTests(graph, side);
     addOtherKinds(graph, detail == Detail::Full);
     if (detail != Detail::Full) dropSecondControllers(graph, side);
     resolveByOperators(graph);
@@ -267,6 +332,7 @@ Graph figureGraph(Graph graph, Detail detail, bool problems, const SideFile& sid
         dropMissingMonitors(graph, side);
         dropCallsAmongPeers(graph, side);
         dropRoutersOfAbsentTools(graph, side);
+        joinRoutesToGateways(graph, side);
     }
     addGuessedCalls(graph);
     applySideFile(side, graph);

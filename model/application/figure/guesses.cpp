@@ -289,11 +289,34 @@ std::set<ObjectId> servicesOfStores(const Graph& graph) {
     return services;
 }
 
-// A Job takes the settings of its application to reach the database.
+// A Job takes the settings of its application to reach a store: the one of its name, if any.
 void dropGuessesOfJobs(Graph& graph, const std::set<ObjectId>& stores) {
     std::erase_if(graph.edges, [&](const Edge& call) {
-        return call.guessed && call.from.kind.ends_with("Job") && call.to.kind == "Service" &&
-               !stores.contains(call.to);
+        if (!call.guessed || !call.from.kind.ends_with("Job") || call.to.kind != "Service")
+            return false;
+
+        const std::string_view own = productIn(call.from.name), its = productIn(call.to.name);
+        return !stores.contains(call.to) || (!own.empty() && !its.empty() && own != its);
+    });
+}
+
+// Of several workloads that get the address of "orders-db", only "orders" is likely to use it.
+void dropGuessesOfOthersStores(Graph& graph, const std::set<ObjectId>& stores) {
+    const auto isToStore = [&](const Edge& call) {
+        return !call.sharedKey.empty() && stores.contains(call.to);
+    };
+    const auto isOfOwner = [](const Edge& call) {
+        const std::string stem = stemOfStore(call.to.name);
+        return !stem.empty() && stemOfName(call.from.name).starts_with(stem);
+    };
+
+    std::set<ObjectId> owned;
+    for (const Edge& call : graph.edges)
+        if (isToStore(call) && isOfOwner(call)) owned.insert(call.to);
+    if (owned.size() < 2) return; // One may be named after the whole application.
+
+    std::erase_if(graph.edges, [&](const Edge& call) {
+        return isToStore(call) && owned.contains(call.to) && !isOfOwner(call);
     });
 }
 
@@ -341,7 +364,7 @@ bool configuresProxy(std::string_view file) {
 
 // A front end calls no store. A program with a known caller hardly has all that share its address,
 // unless it is a registry.
-void dropUnlikelyGuesses(Graph& graph, const std::set<ObjectId>& stores) {
+void dropGuessesOfSharers(Graph& graph, const std::set<ObjectId>& stores) {
     std::set<ObjectId> called;
     for (const Edge& edge : graph.edges)
         if (edge.type == EdgeType::Calls && !edge.guessed && !isRegistry(*graph.find(edge.to)))
@@ -354,13 +377,40 @@ void dropUnlikelyGuesses(Graph& graph, const std::set<ObjectId>& stores) {
     });
 }
 
+// Programs call no Prometheus, which calls them, and leave ZooKeeper to Kafka. A registry calls
+// only its like.
+void dropGuessesAgainstRoles(Graph& graph) {
+    std::map<ObjectId, const Node*> behind;
+    bool hasKafka = false;
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Selects) {
+            behind[edge.from] = graph.find(edge.to);
+            hasKafka = hasKafka || productOf(*behind[edge.from]) == "kafka";
+        }
+
+    std::erase_if(graph.edges, [&](const Edge& call) {
+        if (call.sharedKey.empty() || !behind.contains(call.to)) return false;
+
+        const Node &from = *graph.find(call.from), &to = *behind.at(call.to);
+        return (isMonitor(to) && to.id.name.contains("prometheus")) ||
+               (hasKafka && productOf(to) == "zookeeper" && productOf(from) != "kafka") ||
+               (isRegistry(from) && !isRegistry(to));
+    });
+}
+
 } // namespace
 
-void addGuessedCalls(Graph& graph) {
+void dropUnlikelyGuesses(Graph& graph) {
     const std::set<ObjectId> stores = servicesOfStores(graph);
     dropGuessesOfJobs(graph, stores);
+    dropGuessesOfOthersStores(graph, stores);
+    dropGuessesAgainstRoles(graph);
     dropGuessesOfServers(graph, stores);
-    dropUnlikelyGuesses(graph, stores);
+    dropGuessesOfSharers(graph, stores);
+}
+
+void addGuessedCalls(Graph& graph) {
+    dropUnlikelyGuesses(graph);
     addFoundCalls(graph);
 
     CallGuesser guesser(graph);
@@ -392,6 +442,11 @@ void dropUnlikelyFinds(Graph graph, std::vector<FoundCall>& finds) {
     std::erase_if(finds, [&](const FoundCall& find) {
         const Node *from = graph.find(find.from), *to = graph.find(find.to);
         if (!from || !to) return false;
+        if (isRegistry(*from) && !isRegistry(*to) && !isKnownStore(*to) && !isMonitor(*to))
+            return true;
+        // Such a program has the gateway's address for its links.
+        if (isGateway(find.to.name) && !runsInBrowser(*from) && reached.contains(find.from))
+            return true;
         if (runsInBrowser(*from) && !isKnownStore(*to))
             return reached.contains(find.to) && !configuresProxy(find.file) &&
                    !givenKeys.contains({find.from, find.key});

@@ -5,12 +5,16 @@
 
 namespace maqueta::application {
 
+// Drops the guesses from shared settings that the names and the other calls speak against.
+void dropUnlikelyGuesses(Graph& graph);
+
 // Adds Graph::foundCalls, the calls that a NetworkPolicy allows between particular pods, and those
 // to a database that is named after a workload and has no other caller.
 void addGuessedCalls(Graph& graph);
 
 // Files beside the manifests are often of another way to run the application. This drops the finds
-// that a policy forbids, and those of a front end that browsers make through a router.
+// that a policy forbids, those of a front end that browsers make through a router, and those that
+// lead back to a gateway.
 void dropUnlikelyFinds(Graph graph, std::vector<FoundCall>& finds);
 
 // Returns the key of an app.kubernetes.io/ label that divides the workloads into groups. Empty if

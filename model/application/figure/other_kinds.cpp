@@ -129,6 +129,27 @@ std::vector<RouterLine> linesOfTraefik(const Node& route) {
     return lines;
 }
 
+std::vector<RouterLine> linesOfIstio(const Node& route) {
+    std::vector<RouterLine> lines;
+    for (const Located& rule : Located{*route.manifest}.all("spec.http")) {
+        std::vector<Located> paths = rule.all("match.uri.prefix");
+        for (const Located& exact : rule.all("match.uri.exact")) paths.push_back(exact);
+        if (paths.empty()) paths.push_back(rule.at("match.uri.prefix"));
+
+        for (const Located& destination : rule.all("route.destination")) {
+            const std::string host = destination.text("host");
+            const std::vector<std::string_view> labels = base::split(host, '.');
+            for (const Located& path : paths)
+                lines.push_back(
+                    {.path = path.text(),
+                     .ns = labels.size() > 1 ? std::string(labels[1]) : route.id.ns,
+                     .service = std::string(base::cut(host, '.').first),
+                     .port = finding::portNumberOf(destination.at("port.number").value.dump())});
+        }
+    }
+    return lines;
+}
+
 // Operators label their pods with the resource's name, and begin the names of Services with it.
 bool willMake(const Node& resource, const Problem& problem, const Node& holder) {
     const std::string& name = resource.id.name;
@@ -217,14 +238,16 @@ Other factsOfOther(const Node& node) {
         facts.routes = std::ranges::any_of(
             spec.all("gateways"), [](const Located& gateway) { return gateway.text() != "mesh"; });
 
+    if (node.id.kind == "VirtualService" && facts.routes) facts.lines = linesOfIstio(node);
     if (node.id.kind == "IngressRoute") facts.lines = linesOfTraefik(node);
 
     const bool isNoted =
         labelsAt(Located{*node.manifest}.at("metadata.annotations")).contains(runsPodsNote);
-    // A server such as a Kafka may leave the number of its pods to pools, which are no parts.
+    // A server such as a Kafka may leave the number of its pods to pools, which are no parts. The
+    // replicas of a topic are no pods.
     const bool isServer = !productIn(node.id.kind).empty();
     const bool hasPods =
-        !node.id.kind.ends_with("NodePool") &&
+        !node.id.kind.ends_with("NodePool") && !node.id.kind.ends_with("Topic") &&
         (asksForPods(spec.value) || std::any_of(spec.value.begin(), spec.value.end(), asksForPods));
     facts.runsPods = !node.id.group.empty() && (isNoted || isServer || hasPods);
     if (!facts.runsPods) return facts;

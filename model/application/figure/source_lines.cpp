@@ -115,7 +115,10 @@ std::string keyOfLine(std::string_view line) {
     const std::size_t sign = line.find_first_of("=:");
     if (sign == std::string_view::npos || line.substr(sign).starts_with("://")) return {};
 
-    const std::string_view before = base::trimmed(line.substr(0, sign), " \t\"'");
+    std::string_view before = base::trimmed(line.substr(0, sign), " \t\"'");
+    if (before.size() > 3 && before.ends_with(']') && base::isDigit(before[before.size() - 2]))
+        before = before.substr(0, before.rfind('[')); // An item of a list, as in "include[1]".
+
     const auto first = std::find_if_not(before.rbegin(), before.rend(), isHostLetter).base();
     std::string key(first, before.end());
     return key.size() <= longestKey ? key : std::string();

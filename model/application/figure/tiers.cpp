@@ -18,8 +18,8 @@ struct RoleRow {
 constexpr RoleRow roleTable[] = {
     {Role::Store,
      "azure-sql-edge cassandra chroma clickhouse clickhouse-server cockroach cockroachlabs "
-     "couchbase couchdb dynamodb-local elasticsearch etcd influxdb mariadb mariadb-galera "
-     "memcached minio mongo "
+     "couchbase couchdb dynamodb-local elasticsearch etcd eventstore influxdb mariadb "
+     "mariadb-galera memcached minio mongo "
      "mongodb mssql/server mssql-server-linux mysql mysql-server neo4j opensearch percona pgvector "
      "postgis postgres postgresql qdrant redis redis-cluster redis-stack redis-stack-server "
      "rustfs solr "
@@ -43,15 +43,25 @@ constexpr RoleRow roleTable[] = {
      "caddy envoy haproxy httpd kong nginx nginx-unprivileged traefik varnish wordpress"}};
 
 // The first word of each is its name.
-constexpr std::string_view productWords[] = {"elasticsearch elastic opensearch",
+constexpr std::string_view productWords[] = {"cassandra",
+                                             "clickhouse",
+                                             "couchdb",
+                                             "elasticsearch elastic opensearch",
+                                             "eventstore",
+                                             "influxdb",
                                              "kafka redpanda",
+                                             "memcached",
+                                             "minio",
                                              "mongodb mongo",
                                              "mysql mariadb percona",
                                              "nats",
+                                             "neo4j",
                                              "postgres postgresql pg pgvector postgis timescaledb",
+                                             "qdrant",
                                              "rabbitmq rabbit amqp",
                                              "redis valkey",
                                              "sqlserver mssql",
+                                             "weaviate",
                                              "zookeeper"};
 
 // The first word of each is a product, and the others are its client libraries of other names.
@@ -136,7 +146,7 @@ std::string_view productOfLibrary(std::string_view line) {
 }
 
 bool isDatabase(std::string_view product) {
-    return base::isListed(product, "mongodb mysql postgres sqlserver");
+    return base::isListed(product, "cassandra couchdb mongodb mysql neo4j postgres sqlserver");
 }
 
 std::string_view productOf(const Node& store) {

@@ -158,11 +158,16 @@ std::optional<std::string> usualKindOf(const Workloads& workloads) {
 
 // Returns the image tag that at least four in five workloads have, if it looks like a version.
 std::string usualTagOf(const Workloads& workloads) {
-    constexpr std::size_t longestVersion = 24; // The hash of a commit tells a reader nothing.
+    constexpr std::size_t longestVersion = 24, shortestHash = 7;
     std::string tag = usualAmong(workloads, tagOf).value_or("");
     const auto others = std::ranges::count_if(
         workloads, [&](const FigurePart* part) { return tagOf(*part) != tag; });
-    const bool isVersion = std::ranges::any_of(tag, base::isDigit) && tag.size() <= longestVersion;
+
+    // The hash of a commit tells a reader nothing.
+    const bool isHash =
+        tag.size() >= shortestHash && tag.find_first_not_of("0123456789abcdef") == tag.npos;
+    const bool isVersion =
+        std::ranges::any_of(tag, base::isDigit) && tag.size() <= longestVersion && !isHash;
     return isVersion && 5 * others <= std::ssize(workloads) ? tag : std::string();
 }
 
@@ -187,11 +192,11 @@ void addUnusualFacts(const Survey& survey, const UsualWorkload& usual, FigurePar
 }
 
 const char* usualKindPattern(const UsualWorkload& usual) {
-    if (usual.pods == 1 && usual.hasService)
+    const bool hasOnePod = usual.pods == 1 && usual.kind != api::info(api::Kind::Pod).name;
+    if (hasOnePod && usual.hasService)
         return MAQUETA_TEXT("Board",
                             "Unless marked, each part is a {kind} of one pod, behind a Service.");
-    if (usual.pods == 1)
-        return MAQUETA_TEXT("Board", "Unless marked, each part is a {kind} of one pod.");
+    if (hasOnePod) return MAQUETA_TEXT("Board", "Unless marked, each part is a {kind} of one pod.");
     if (usual.hasService)
         return MAQUETA_TEXT("Board", "Unless marked, each part is a {kind} behind a Service.");
     return MAQUETA_TEXT("Board", "Unless marked, each part is a {kind}.");
@@ -205,6 +210,10 @@ std::string describeUsualWorkload(const Survey& survey, const UsualWorkload& usu
         sentences.push_back(
             survey.say({MAQUETA_TEXT("Board", "The usual image tag is {tag}."), fields}));
     return base::joined(sentences, " · ");
+}
+
+void addUsual(std::string_view sentence, FigureParts& figure) {
+    figure.usual.append(figure.usual.empty() ? "" : " · ").append(sentence);
 }
 
 // A port goes off the lines if most parts that are called have it, and no line lacks one. Stores
@@ -230,9 +239,45 @@ void sayUsualPortOnce(const Survey& survey, FigureParts& figure) {
     for (FigureCall& call : figure.calls)
         call.hasUsualPort =
             (holdsData(figure.parts[call.to]) ? call.ports : portsOf[call.to]) == usual->first;
-    figure.usual += (figure.usual.empty() ? "" : " · ") +
-                    survey.say({MAQUETA_TEXT("Board", "The usual port is {port}."),
-                                {{"port", std::to_string(*usual->first.begin())}}});
+    addUsual(survey.say({MAQUETA_TEXT("Board", "The usual port is {port}."),
+                         {{"port", std::to_string(*usual->first.begin())}}}),
+             figure);
+}
+
+// Some applications open nearly every Service, for their developers.
+void sayUsualTypeOnce(const Survey& survey, FigureParts& figure, const Workloads& workloads) {
+    constexpr std::ptrdiff_t leastParts = 5;
+    for (const std::string type : {"NodePort", "LoadBalancer"}) {
+        const auto count = std::ranges::count_if(
+            workloads, [&](const FigurePart* part) { return base::isAmong(type, part->facts); });
+        if (count < leastParts || 2 * count <= std::ssize(workloads)) continue;
+
+        for (FigurePart* part : workloads) std::erase(part->facts, type);
+        addUsual(
+            survey.say({MAQUETA_TEXT("Board", "Most Services are {type}s."), {{"type", type}}}),
+            figure);
+    }
+}
+
+// Stores and Jobs hardly have an autoscaler, so they need not say so.
+void sayUsualScalingOnce(const Survey& survey, FigureParts& figure, Workloads workloads) {
+    constexpr std::ptrdiff_t leastParts = 4;
+    std::erase_if(workloads, [](const FigurePart* part) {
+        return holdsData(*part) || !api::info(part->node->id.kind).workload.scales();
+    });
+    const std::string usual =
+        usualAmong(workloads, [](const FigurePart& part) { return part.rangeOfPods; }).value_or("");
+    const auto count = std::ranges::count(workloads, usual, &FigurePart::rangeOfPods);
+    const auto unscaled = std::ranges::count(workloads, "", &FigurePart::rangeOfPods);
+    if (usual.empty() || count < leastParts || 3 * unscaled > count) return;
+
+    for (FigurePart* part : workloads) {
+        std::erase(part->facts, usual);
+        if (part->rangeOfPods.empty())
+            part->facts.push_back(survey.say({MAQUETA_TEXT("Board", "no autoscaler")}));
+    }
+    addUsual(survey.say({MAQUETA_TEXT("Board", "Autoscalers keep {range}."), {{"range", usual}}}),
+             figure);
 }
 
 } // namespace
@@ -256,6 +301,8 @@ void sayCommonOnce(const Survey& survey, FigureParts& figure) {
         addUnusualFacts(survey, usual, *part);
     }
     figure.usual = describeUsualWorkload(survey, usual);
+    sayUsualTypeOnce(survey, figure, workloads);
+    sayUsualScalingOnce(survey, figure, workloads);
     if (figure.knowsCalls) sayUsualPortOnce(survey, figure);
 }
 

@@ -23,6 +23,15 @@ bool isMainEntry(const application::Node& node) {
            (isOpenService(node) && application::isGateway(node.id.name));
 }
 
+// All routers count as one.
+std::ptrdiff_t entriesOf(const application::Graph& graph) {
+    const auto isRouter = [](const application::Node& node) {
+        return node.as<application::Router>() != nullptr;
+    };
+    return std::ranges::count_if(graph.nodes, isOpenService) +
+           (std::ranges::any_of(graph.nodes, isRouter) ? 1 : 0);
+}
+
 // Otherwise monitoring is what the application offers.
 bool hasMorePrograms(const application::Graph& graph) {
     std::size_t programs = 0, monitors = 0;
@@ -41,7 +50,7 @@ bool isOpenService(const application::Node& node) {
 EntryRules::EntryRules(const Survey& survey)
     : survey_(survey)
     , graph_(survey.graph())
-    , hasManyEntries_(std::ranges::count_if(graph_.nodes, isOpenService) > mostEntries)
+    , hasManyEntries_(entriesOf(graph_) > mostEntries)
     , hasMainEntry_(std::ranges::any_of(graph_.nodes, isMainEntry))
     , isAboutPrograms_(hasMorePrograms(graph_)) {}
 
@@ -70,12 +79,15 @@ bool EntryRules::isSpareEntry(const application::Node& service, const Plan& plan
            std::ranges::any_of(plan.signs, [&](const auto* each) { return isOnWayIn(each->id); });
 }
 
-// Visitors do not come through a load generator or a monitor.
+// Visitors do not come through a load generator or a monitor, nor to a gateway through what lies
+// behind it.
 bool EntryRules::isOnWayIn(const ObjectId& service) const {
     const auto isOfServer = [&](std::size_t edge) {
         const ObjectId& caller = graph_.edges[edge].from;
-        return !survey_.to(caller, EdgeType::Selects).empty() &&
-               !application::isMonitor(*graph_.find(caller));
+        const application::Node& node = *graph_.find(caller);
+        return !survey_.to(caller, EdgeType::Selects).empty() && !application::isMonitor(node) &&
+               (!application::isGateway(service.name) || application::runsInBrowser(node) ||
+                application::mayHavePages(caller.name));
     };
     return !survey_.to(service, EdgeType::Routes).empty() ||
            std::ranges::any_of(survey_.to(service, EdgeType::Calls), isOfServer);

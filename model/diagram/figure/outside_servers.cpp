@@ -15,11 +15,12 @@ std::string shortHostOf(const std::string& host, bool isBrief) {
     const std::vector<std::string_view> labels = base::split(host, '.');
     if (host.size() <= longest || labels.size() < 4) return host;
 
+    const std::string domain = base::joined(std::span(labels).last(2), ".");
     std::string_view first = labels.front();
     if (const std::string_view product = application::productIn(host);
         isBrief && first.size() > longestLabel)
-        first = product.empty() ? first.substr(0, longestLabel) : product;
-    return std::string(first) + "…" + base::joined(std::span(labels).last(2), ".");
+        first = domain.contains(product) ? first.substr(0, longestLabel) : product;
+    return std::string(first) + "…" + domain;
 }
 
 std::string nameOfBox(const application::Node& node, const application::Graph& graph) {

@@ -47,8 +47,7 @@ public:
                                std::ranges::count(out_.parts, part.name, &FigurePart::name) > 1;
         for (const FigurePart& part : out_.parts)
             if (!part.group.empty()) out_.frames[part.group] = survey_.groups().at(part.group).name;
-        // Namespaces without a part are not drawn, and a frame around all the rest says nothing.
-        if (out_.frames.size() == 1 && survey_.options().groupBy.empty()) {
+        if (framesSayNothing()) {
             out_.frames.clear();
             for (FigurePart& part : out_.parts) part.group.clear();
         }
@@ -60,6 +59,22 @@ public:
     }
 
 private:
+    // One frame lies around all, or each workload has a namespace of its own.
+    bool framesSayNothing() const {
+        constexpr std::size_t manyFrames = 4;
+        const auto& side = survey_.options().sideFile;
+        if (!survey_.options().groupBy.empty()) return false;
+        if (out_.frames.size() == 1) return true;
+        if (side && (!side->groups.empty() || !side->layout.frames.empty())) return false;
+
+        std::set<std::string> groups, names;
+        const auto isAlone = [&](const FigurePart& part) {
+            return part.pods == 0 ||
+                   (groups.insert(part.group).second && names.insert(part.name).second);
+        };
+        return out_.frames.size() >= manyFrames && std::ranges::all_of(out_.parts, isAlone);
+    }
+
     FigurePart& add(FigurePart part) {
         home_.emplace(part.key, out_.parts.size());
         return out_.parts.emplace_back(std::move(part));
@@ -199,15 +214,20 @@ private:
     // A node port of a database is for its administrators, and no way in.
     void addServicesOf(const Plan& plan) {
         const std::size_t own = out_.parts.size() - 1;
+        std::set<std::string> typesWithDoor;
         for (const application::Node* service : plan.signs) {
             home_[service->id.text()] = own;
             if (!isOpenService(*service)) continue;
+
+            const std::string& type = service->as<application::Service>()->type;
+            if (typesWithDoor.contains(type) && !entries_.hasSavedEntry(*service)) continue;
             if (entries_.isSpareEntry(*service, plan)) {
-                const std::string& type = service->as<application::Service>()->type;
                 if (!base::isAmong(type, out_.parts[own].facts))
                     out_.parts[own].facts.push_back(type);
                 continue;
             }
+
+            typesWithDoor.insert(type);
             std::erase(out_.parts[own].services, service);
             addDoor(*service, plan.group);
             callBetween(out_, out_.parts.size() - 1, own).dashed = false;

@@ -21,6 +21,7 @@ struct FigurePart {
     std::string name = {};
     std::vector<std::string> facts = {}; // What is unusual about it, the most important first.
     std::string image = {};
+    std::string rangeOfPods = {}; // The fact that its autoscaler gives.
     std::set<std::int32_t> ports = {};
     std::int32_t firstPort = 0; // The port to show when the others are only counted.
     std::int64_t bytes = 0;     // Capacity of its volumes.

@@ -132,6 +132,8 @@ private:
                 ++callers, lastCaller = call.from;
             if (call.from == index && parts_[call.to].role != FigurePart::Role::Missing) ++targets;
         }
+        facts.erase(std::ranges::unique(facts).begin(), facts.end());
+
         // Beside lines, a count is of further calls.
         const bool more = base::findBy(figure_.calls, &FigureCall::from, index) != nullptr;
         const auto drawn =

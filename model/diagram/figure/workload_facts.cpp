@@ -18,9 +18,10 @@ void addPodsToPart(const Survey& survey, FigurePart& part) {
     for (const std::size_t edge : survey.to(id, EdgeType::Scales)) {
         const auto* scaler = graph.find(graph.edges[edge].from)->as<application::Autoscaler>();
         part.pods = std::max(part.pods, scaler->least);
-        part.facts.push_back(survey.say(
-            {MAQUETA_TEXT("Board", "{least} to {most} pods"),
-             {{"least", std::to_string(scaler->least)}, {"most", std::to_string(scaler->most)}}}));
+        part.facts.push_back(part.rangeOfPods =
+                                 survey.say({MAQUETA_TEXT("Board", "{least} to {most} pods"),
+                                             {{"least", std::to_string(scaler->least)},
+                                              {"most", std::to_string(scaler->most)}}}));
     }
 
     // A run that only tried the manifests out says nothing of how many nodes there are.

@@ -1,0 +1,89 @@
+// The first figure of a repository leads each program to its own stores.
+#include "app/repository.h"
+#include "test_program.h"
+
+class FoundStoresTest : public maqueta::tests::RepositoryTest {
+    Q_OBJECT
+
+    const QByteArray takesAll_ = "envFrom: [{configMapRef: {name: all}}],";
+
+private Q_SLOTS:
+    void aStoreThatIsNamedAfterAProgramIsItsOwn() {
+        writeIn("blog/k8s/all.yaml",
+                workload("posts", {}, takesAll_) + workload("users", {}, takesAll_) +
+                    workload("posts-db", "mysql:9") + workload("users-db", "mysql:9") +
+                    settings("POSTS_HOST: posts-db, USERS_HOST: users-db"));
+        writeIn("blog/internal/config.go", "get(\"POSTS_HOST\")\nget(\"USERS_HOST\")\n");
+
+        draw("--apply blog --no-state --to blog.json");
+        QCOMPARE(callsIn("blog.json"), "posts>posts-db? users>users-db?");
+    }
+
+    void aJobThatIsNamedAfterAStoreCallsNoOther() {
+        write("bins.yaml",
+              workload("web", {}, takesAll_) + workload("minio", "minio/minio") +
+                  workload("redis", "redis:7") + settings("A_HOST: minio, B_HOST: redis") +
+                  "---\n{apiVersion: batch/v1, kind: Job, metadata: {name: minio-init}, spec: "
+                  "{template: {spec: {restartPolicy: Never, containers: [{" +
+                  takesAll_ + " name: c, image: minio/mc}]}}}}");
+
+        draw("--apply bins.yaml --no-state --to bins.json");
+        QCOMPARE(callsIn("bins.json"), "web>minio web>redis minio-init>minio?");
+    }
+
+    void sharedSettingsGiveNoCallAgainstARole() {
+        write("bikes.yaml", workload("rides", {}, takesAll_) + workload("eureka", {}, takesAll_) +
+                                workload("kafka", "kafka") + workload("zookeeper", "zookeeper") +
+                                workload("prometheus", "prom/prometheus") +
+                                settings("A_HOST: kafka, B_HOST: zookeeper, C_HOST: prometheus"));
+
+        draw("--apply bikes.yaml --no-state --to bikes.json");
+        QCOMPARE(callsIn("bikes.json"), "rides>kafka?");
+    }
+
+    void aStoreWithoutManifestsHasTheNameOfItsProduct() {
+        writeIn("docs/k8s/all.yaml", workload("query"));
+        writeIn("docs/query/main.py",
+                "broker = 'amqp://a:b@private.tools.svc.cluster.local:5672'\n");
+
+        draw("--apply docs --no-state --to docs.json");
+        QCOMPARE(callsIn("docs.json"), "query>rabbitmq?@query/main.py:1");
+        QVERIFY(!read("docs.json").contains("private"));
+    }
+
+    void aMissingStoreIsNotTakenForThatOfAnotherProgram() {
+        const QByteArray address = "mongodb://ledger:27017";
+        writeIn("bills/k8s/all.yaml",
+                workload("sums", {}, variable("DB_URI", address)) +
+                    workload("people", "mongo:8", "ports: [{containerPort: 27017}],") +
+                    workload("mail", "mongo:8"));
+        writeIn("bills/sums/.env", "DB_URI=" + address);
+
+        draw("--apply bills --no-state --to bills.json");
+        QCOMPARE(callsIn("bills.json"), "");
+    }
+
+    void theClientOfEachProductLeadsToIt() {
+        for (const QByteArray product :
+             {"cassandra", "clickhouse", "couchdb", "eventstore", "influxdb", "memcached", "minio",
+              "neo4j", "qdrant", "weaviate"}) {
+            writeIn("lab/k8s/all.yaml", workload("web") + workload("data", product));
+            writeIn("lab/web/requirements.txt", product + "-client==1.0\n");
+
+            draw("--apply lab --no-state --to lab.json");
+            QCOMPARE(callsIn("lab.json"), "web>data?@web/requirements.txt:1");
+        }
+    }
+
+    void pagesGetNoStoreFromCopiedSettings() {
+        writeIn("class/k8s/all.yaml", workload("frontend") + workload("marks"));
+        for (const QString program : {"frontend", "marks"})
+            writeIn("class/" + program + "/.env", "DATA=mongodb://a.mongodb.net/x\n");
+
+        draw("--apply class --no-state --to class.json");
+        QVERIFY(callsIn("class.json").startsWith("marks>"));
+    }
+};
+
+MAQUETA_TEST(FoundStoresTest)
+#include "found_stores_test.moc"

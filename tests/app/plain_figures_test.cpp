@@ -1,0 +1,144 @@
+// A figure says what is common once, and has no box or line that tells a reader nothing.
+#include "app/repository.h"
+#include "test_program.h"
+
+class PlainFiguresTest : public maqueta::tests::RepositoryTest {
+    Q_OBJECT
+
+    static QByteArray opened(QByteArray workload) {
+        return workload.replace("ports: [{port: 80}]", "type: NodePort, ports: [{port: 80}]");
+    }
+    static QByteArray gateway(const QByteArray& names) {
+        return workload("gateway", {}, variable("TARGET_URLS", names));
+    }
+    QString figureOf(const QByteArray& manifests) const {
+        write("app.yaml", manifests);
+        draw("--apply app.yaml --no-state --to app.dot");
+        return read("app.dot");
+    }
+
+    const QByteArrayList five_{"ant", "bee", "cat", "dog", "elk"};
+    const QByteArray allFive_ = "http://ant,http://bee,http://cat,http://dog,http://elk";
+
+private Q_SLOTS:
+    void theUsualTypeOfServiceIsSaidOnce() {
+        QByteArray all = gateway(allFive_);
+        for (const QByteArray& name : five_) all += opened(workload(name));
+
+        write("open.yaml", all);
+        draw("--apply open.yaml --no-state --to open.svg");
+        QCOMPARE(read("open.svg").count("NodePort"), 1);
+    }
+
+    void theUsualAutoscalerIsSaidOnce() {
+        QByteArray all = gateway(allFive_);
+        for (const QByteArray& name : five_)
+            all += workload(name) +
+                   "---\n{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, "
+                   "metadata: {name: " +
+                   name +
+                   "}, spec: {maxReplicas: 7, scaleTargetRef: "
+                   "{apiVersion: apps/v1, kind: Deployment, name: " +
+                   name + "}}}\n";
+
+        write("scaled.yaml", all);
+        draw("--apply scaled.yaml --no-state --to scaled.svg");
+        QCOMPARE(read("scaled.svg").count("1 to 7 pods"), 1);
+        QCOMPARE(read("scaled.svg").count("no autoscaler"), 1);
+    }
+
+    void aNamespaceForEachWorkloadGivesNoFrames() {
+        const auto within = [](const QByteArray& ns, const QByteArray& name) {
+            return workload(name).replace("{name: " + name + '}',
+                                          "{name: " + name + ", namespace: " + ns + '}');
+        };
+        QByteArray all;
+        for (const QByteArray& name : five_) all += within(name, name);
+
+        QVERIFY(!figureOf(all).contains("label=\"ant\""));
+        QVERIFY(figureOf(all + within("ant", "fox")).contains("label=\"ant\""));
+    }
+
+    void aGatewayKeepsItsEntryWhenAProgramCallsBack() {
+        QByteArray all = opened(gateway(allFive_)) +
+                         opened(workload("ant", {}, variable("API_URL", "http://gateway")));
+        for (const QByteArray& name : five_.mid(1)) all += opened(workload(name));
+
+        QVERIFY(figureOf(all).contains("Visitors"));
+    }
+
+    void aJobThatTestsTheApplicationIsNoPart() {
+        const auto job = [](const QByteArray& name) {
+            return "---\n{apiVersion: batch/v1, kind: Job, metadata: {name: " + name +
+                   "}, spec: {template: {spec: {restartPolicy: Never, containers: [{name: c, "
+                   "image: busybox}]}}}}\n";
+        };
+
+        const QString figure =
+            figureOf(workload("ant") + workload("bee") + job("smoke-test") + job("fill-test-data"));
+        QVERIFY(!figure.contains("smoke") && figure.contains("fill-test-data"));
+    }
+
+    void theLinesOfAnIstioGatewayHaveThePaths() {
+        const QString figure = figureOf(workload("ant") + workload("bee") + R"(---
+{apiVersion: networking.istio.io/v1, kind: Gateway, metadata: {name: door}, spec: {}}
+---
+{apiVersion: networking.istio.io/v1, kind: VirtualService, metadata: {name: rules},
+ spec: {gateways: [door], http: [
+  {match: [{uri: {prefix: /hill}}], route: [{destination: {host: ant}}]},
+  {match: [{uri: {exact: /hive}}], route: [{destination: {host: bee.default.svc}}]}]}})");
+
+        QVERIFY2(figure.contains("/hill") && figure.contains("/hive"), qPrintable(figure));
+        QVERIFY(!figure.contains("rules"));
+    }
+
+    void aTopicRunsNoPods() {
+        const QString figure = figureOf(
+            workload("ant") + "---\n{apiVersion: kafka.strimzi.io/v1, "
+                              "kind: KafkaTopic, metadata: {name: orders}, spec: {replicas: 1}}");
+
+        QVERIFY(figure.contains("ant") && !figure.contains("orders"));
+    }
+
+    void aHashIsNoUsualTag() {
+        for (const QByteArray tag : {"a331890", "v3.1"}) {
+            write("tags.yaml", workload("ant", "ant:" + tag) + workload("bee", "bee:" + tag));
+
+            draw("--apply tags.yaml --no-state --to tags.svg");
+            QCOMPARE(read("tags.svg").contains("tag is " + tag), tag == "v3.1");
+        }
+    }
+
+    void aPageCallsTheWorkloadBehindANodePort() {
+        writeIn("cv/k8s/all.yaml",
+                workload("frontend") +
+                    opened(workload("texts")).replace("port: 80", "port: 80, nodePort: 30111"));
+        writeIn("cv/frontend/config.ts", "base: 'http://192.168.49.2:30111/',\n");
+
+        draw("--apply cv --no-state --to cv.json");
+        QCOMPARE(callsIn("cv.json"), "frontend>texts?@frontend/config.ts:1");
+    }
+
+    void aVariableInTheCodeNamesItsService() {
+        writeIn("ward/k8s/all.yaml", workload("visits") + workload("doctor-service"));
+        writeIn("ward/visits/main.js", "get(process.env.DOCTOR_SERVICE_URL)\n");
+
+        draw("--apply ward --no-state --to ward.json");
+        QCOMPARE(callsIn("ward.json"), "visits>doctor-service?@visits/main.js:1");
+    }
+
+    void linksTestsAndListsGiveNoCalls() {
+        writeIn("trip/k8s/all.yaml", workload("gateway") + workload("login") +
+                                         workload("prometheus", "prom/prometheus"));
+        writeIn("trip/gateway/routes.js", "to('http://login:80')\n");
+        writeIn("trip/login/mail.js", "link = 'http://gateway:80/confirm'\n");
+        writeIn("trip/login/app.properties", "endpoints.web.exposure.include[1]=prometheus\n");
+        writeIn("trip/load_tests/login/run.js", "get('http://prometheus:80')\n");
+
+        draw("--apply trip --no-state --to trip.json");
+        QCOMPARE(callsIn("trip.json"), "gateway>login?@gateway/routes.js:1");
+    }
+};
+
+MAQUETA_TEST(PlainFiguresTest)
+#include "plain_figures_test.moc"
