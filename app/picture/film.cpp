@@ -123,7 +123,7 @@ std::vector<double> briskTimes(Player& player, double begin, double end) {
 views::Caption openingOf(const FilmOptions& film, const views::Frame& frame) {
     const auto workers =
         std::ranges::count_if(frame.picture->machines, [](const cluster::MachinePicture& machine) {
-            return machine.on && machine.spec.servesPods();
+            return machine.spec.servesPods();
         });
     return {.bold = film.title.isEmpty() ? ExportText::tr("Application") : film.title,
             .rest =
@@ -148,8 +148,17 @@ public:
         else if (last_.beat > 0)
             last_.beat += earlierSteps_;
 
-        if (!isConcluded(frame))
-            last_.rest = views::sentenceText(diagram::harmIn(figure, *frame.picture));
+        const std::optional<base::Sentence> harm = diagram::harmIn(figure, *frame.picture);
+        const QString state =
+            harm ? views::sentenceText(*harm) : ExportText::tr("All pods are up.");
+        if (!isConcluded(frame)) last_.rest = state;
+
+        // The conclusion of a machine's return is about that machine.
+        const bool hasReturned = film_.laterAction > sim::Time() && isLastConclusion(frame, film_);
+        if (hasReturned && !harm)
+            last_ = {.bold = ExportText::tr("The application has recovered."),
+                     .rest = state,
+                     .outcome = story::Outcome::Met};
         return last_;
     }
 

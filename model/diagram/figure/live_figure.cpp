@@ -114,11 +114,13 @@ private:
         int wanted = 0, serving = 0;
         for (const PodHealth& each : unit.workloads) wanted += each.wanted, serving += each.serving;
         if (wanted != std::ssize(unit.hexagons)) serving = own.serving;
-        if (own.exists && own.wanted > 0 && !own.lacks() && unit.workloads.size() == 1)
-            serving = int(unit.hexagons.size());
 
+        // An autoscaler may want fewer than the figure has.
+        const bool isAlone = own.exists && unit.workloads.size() == 1;
+        int inUse = isAlone && own.wanted > 0 ? own.wanted : int(unit.hexagons.size());
         for (const std::size_t index : unit.hexagons) {
-            sketch_[index].hollow = serving-- <= 0;
+            sketch_[index].hollow = serving-- <= 0 || inUse <= 0;
+            if (inUse-- <= 0) sketch_[index].mark = Element::Mark::Pale;
             if (options_.hueOf) sketch_[index].hue = options_.hueOf(own.id.ns, own.id.name);
         }
     }
@@ -252,7 +254,7 @@ Board liveFigureAt(const cluster::Picture& now, const LayoutOptions& options) {
     return StateMarker(now, options).run();
 }
 
-base::Sentence harmIn(const Board& figure, const cluster::Picture& now) {
+std::optional<base::Sentence> harmIn(const Board& figure, const cluster::Picture& now) {
     const cluster::PodsByWorkload pods = cluster::podsByWorkload(now);
     std::set<std::string> down, lacking;
     for (const Element& element : figure.elements) {
@@ -263,10 +265,12 @@ base::Sentence harmIn(const Board& figure, const cluster::Picture& now) {
     }
 
     const base::SentenceFields names{{"down", fewOf(down)}, {"lacking", fewOf(lacking)}};
-    if (down.empty() && lacking.empty()) return {MAQUETA_TEXT("Board", "All pods are up.")};
-    if (down.empty()) return {MAQUETA_TEXT("Board", "Short of pods: {lacking}."), names};
-    if (lacking.empty()) return {MAQUETA_TEXT("Board", "Down: {down}."), names};
-    return {MAQUETA_TEXT("Board", "Down: {down}. Short of pods: {lacking}."), names};
+    if (down.empty() && lacking.empty()) return std::nullopt;
+
+    const char* pattern = MAQUETA_TEXT("Board", "Down: {down}. Short of pods: {lacking}.");
+    if (down.empty()) pattern = MAQUETA_TEXT("Board", "Short of pods: {lacking}.");
+    if (lacking.empty()) pattern = MAQUETA_TEXT("Board", "Down: {down}.");
+    return base::Sentence{pattern, names};
 }
 
 } // namespace maqueta::diagram

@@ -12,7 +12,7 @@ Board asLiveFigure(Board figure, const LayoutOptions& options);
 // Returns LayoutOptions::liveFigure with the state of the picture. Its bounds stay the same.
 Board liveFigureAt(const cluster::Picture& now, const LayoutOptions& options);
 
-// Says which of the figure's workloads are down, and which have too few pods.
-base::Sentence harmIn(const Board& figure, const cluster::Picture& now);
+// Says which of the figure's workloads are down, and which have too few pods, if any.
+std::optional<base::Sentence> harmIn(const Board& figure, const cluster::Picture& now);
 
 } // namespace maqueta::diagram
