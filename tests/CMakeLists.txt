@@ -47,6 +47,8 @@ set(MAQUETA_TEST_SLOWDOWN 1 CACHE STRING "Tests may take this many times as long
 # something is not on this machine, counts as skipped.
 set(ran_nothing "Totals: [0-2] passed, [0-9]+ failed, 0 skipped")
 set(skipped_all "Totals: [0-2] passed, 0 failed, [1-9][0-9]* skipped")
+# Only the long set has these, so that continuous integration keeps within its time.
+set(long_tests window/presented_lessons window/typed_records)
 function(maqueta_tests folder base)
     set(patterns ${folder}/*_test.cpp)
     if(NOT folder STREQUAL ".")
@@ -91,7 +93,11 @@ function(maqueta_tests folder base)
     foreach(file IN LISTS files)
         get_filename_component(name ${file} NAME_WE)
         string(REGEX REPLACE "_test$" "" name ${name})
-        add_test(NAME ${place}${name} COMMAND ${program} ${name})
+        set(only_in "")
+        if("${place}${name}" IN_LIST long_tests)
+            set(only_in CONFIGURATIONS Long)
+        endif()
+        add_test(NAME ${place}${name} ${only_in} COMMAND ${program} ${name})
         # QtTest itself ends a program in which no function or row has finished for minutes.
         set_tests_properties(${place}${name} PROPERTIES TIMEOUT 1800
             FAIL_REGULAR_EXPRESSION "${ran_nothing}" SKIP_REGULAR_EXPRESSION "${skipped_all}")

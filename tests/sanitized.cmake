@@ -6,7 +6,7 @@ set(sanitized_folders fuzz server session saving)
 set(too_long "fuzz/wrong_types|session/(action_commands|captions|drop_preview|lead_ins|lesson|past|reasons|typed_exercises)")
 # These spend most of it there, so only the long set has them.
 set(slow building chart_values edits explain_once film_story leases player ready_made_clusters reopened_stories story
-    student typed_clock)
+    student terminal typed_clock)
 list(TRANSFORM slow PREPEND session/)
 set(sanitizers -fsanitize=address,undefined -fno-sanitize-recover=all)
 # Undefined behaviour ends the program with its stack, but without a message. The preset asan has the messages, and

@@ -102,7 +102,7 @@ std::vector<FieldPlace> fieldsToFuzz(const Json& sample, sim::Rng& rng) {
     const api::schema::Struct* type = api::schema::structOf(kindOfSample(sample));
     auto places = FieldFinder(sample, type ? *type : api::schema::structNamed("Object")).places;
     // The quick set draws some of the fields of a large kind.
-    while (places.size() > tests::quickOrLong<std::size_t>(100, places.size()))
+    while (places.size() > tests::quickOrLong<std::size_t>(40, places.size()))
         places.erase(places.begin() + std::ptrdiff_t(rng.below(places.size())));
     if (!type) places.push_back({"/spec/tails"_json_pointer});
     return places;

@@ -138,7 +138,7 @@ private Q_SLOTS:
         QStringList stories{"update", "new worker", "power cut",   "restore",
                             "rest",   "scaling",    "deleted pod", "drain",
                             "repair", "visitors",   "request"};
-        stories.resize(tests::quickOrLong<qsizetype>(4, stories.size()));
+        stories.resize(tests::quickOrLong<qsizetype>(2, stories.size()));
         for (const QString& story : stories) QTest::newRow(qPrintable(story)) << story;
     }
     void theSecondPressMeetsTheSameButton() {
