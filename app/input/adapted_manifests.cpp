@@ -1,6 +1,7 @@
 #include "app/input/adapted_manifests.h"
 
 #include "api/view/manifests.h"
+#include "application/figure/workload_names.h"
 #include "application/graph_maker.h"
 #include "base/bytes/base64.h"
 #include "base/strings.h"
@@ -213,6 +214,7 @@ std::set<std::string> imageNamesIn(std::vector<manifest::ManifestObject> objects
             names.emplace(
                 base::cut(std::string_view(image).substr(image.rfind('/') + 1), ':').first);
         }
+    std::erase_if(names, application::isBaseImage);
     return names;
 }
 

@@ -4,6 +4,7 @@
 #include "app/platform/files.h"
 #include "application/figure/call_search.h"
 #include "base/strings.h"
+#include "manifest/read_file.h"
 
 #include <algorithm>
 
@@ -54,18 +55,26 @@ FolderFinds searchForCalls(const fs::path& folder, const application::Graph& gra
                            const std::stop_token& stop) {
     FolderFinds found;
     application::CallSearch search(graph);
-    std::size_t bytes = 0;
-    for (const fs::path& file : filesToSearch(folder, stop, found.isWhole)) {
-        if (stop.stop_requested() || bytes > mostSearchedBytes) break;
-        const auto text = platform::readPlainFile(file.string(), largestSearchedFile);
-        bytes += text ? text->size() : 0;
-        if (!text || base::contains(*text, '\0')) continue;
+    const std::vector<fs::path> files = filesToSearch(folder, stop, found.isWhole);
 
-        ++found.files;
-        search.read(
-            base::validUtf8((folder.filename() / file.lexically_relative(folder)).generic_string()),
-            *text);
-    }
+    std::size_t bytes = 0;
+    const auto readEach = [&](bool onlyYaml, const auto& read) {
+        bytes = found.files = 0;
+        for (const fs::path& file : files) {
+            if (stop.stop_requested() || bytes > mostSearchedBytes) break;
+            if (onlyYaml && !manifest::endsIn(file, {".yaml", ".yml"})) continue;
+
+            const auto text = platform::readPlainFile(file.string(), largestSearchedFile);
+            bytes += text ? text->size() : 0;
+            if (!text || base::contains(*text, '\0')) continue;
+
+            ++found.files;
+            const fs::path path = folder.filename() / file.lexically_relative(folder);
+            std::invoke(read, search, base::validUtf8(path.generic_string()), *text);
+        }
+    };
+    readEach(true, &application::CallSearch::readFirst);
+    readEach(false, &application::CallSearch::read);
 
     found.calls = search.finds();
     found.decidedKeys = search.decidedKeys();

@@ -3,12 +3,14 @@
 #include "api/validation/name_rules.h"
 #include "api/view/manifests.h"
 #include "app/input/links.h"
+#include "app/input/side_folders.h"
 #include "app/platform/files.h"
 #include "base/strings.h"
 #include "manifest/read_file.h"
 #include "yaml/yaml.h"
 
 #include <algorithm>
+#include <set>
 
 namespace maqueta::app {
 namespace {
@@ -81,30 +83,30 @@ std::map<fs::path, std::vector<Release>> releasesOf(const std::vector<fs::path>&
     if (defaults.empty()) return {};
     std::ranges::sort(files);
 
-    std::map<fs::path, std::map<std::string, Release>> byProgram;
+    std::map<fs::path, std::vector<Release>> releases;
+    std::map<fs::path, std::set<std::string>> programs;
     for (const fs::path& file : files) {
+        if (namesExamples(file.parent_path().filename().string())) continue;
         const base::Json values = valuesIn(file);
-        const std::string program = programIn(values);
-        if (program.empty()) continue;
+        const std::string program = programIn(values), name = releaseNameOf(file);
+        if (program.empty() || name.empty()) continue;
 
         const auto fitTo = [&](const auto& chart) {
             const bool isInside = *file.lexically_relative(chart.first).begin() != "..";
             return isInside ? 2 : fitOf(values, chart.second);
         };
-        if (const auto best = std::ranges::max_element(defaults, {}, fitTo);
-            fitTo(*best) >= leastFit)
-            byProgram[best->first].try_emplace(program, releaseNameOf(file), file);
+        const auto& chart = *std::ranges::max_element(defaults, {}, fitTo);
+        if (fitTo(chart) < leastFit) continue;
+
+        // The environments of a program give the same name, or have the same image.
+        if (!base::findBy(releases[chart.first], &Release::name, name) &&
+            programs[chart.first].insert(program).second)
+            releases[chart.first].push_back({name, file});
     }
 
-    // Environments may have different images too, but their files give no different names.
-    std::map<fs::path, std::vector<Release>> releases;
-    for (const auto& [chart, programs] : byProgram) {
-        std::vector<Release> its;
-        for (const auto& [program, release] : programs)
-            if (!release.name.empty() && !base::findBy(its, &Release::name, release.name))
-                its.push_back(release);
-        if (its.size() > 1 && its.size() <= mostReleases) releases[chart] = std::move(its);
-    }
+    std::erase_if(releases, [](const auto& chart) {
+        return chart.second.size() < 2 || chart.second.size() > mostReleases;
+    });
     return releases;
 }
 

@@ -10,16 +10,39 @@ namespace {
 
 using Folder = std::filesystem::path;
 
-// A repository may bring what its cluster needs, such as an ingress controller.
-bool isOfAddOn(std::string_view ns) {
-    return base::isListed(
-        ns, "argocd cert-manager external-secrets flux-system ingress-nginx istio-system jenkins "
-            "kube-system kubernetes-dashboard local-path-storage metallb-system sealed-secrets "
-            "sonarqube");
+// A repository may bring what its cluster needs, such as an ingress controller. Returns the name of
+// the add-on that a workload belongs to, or nothing.
+std::string addOnOf(const api::ObjectId& workload) {
+    if (base::isListed(workload.ns,
+                       "argocd cert-manager external-secrets flux-system ingress-nginx "
+                       "istio-system jenkins kube-system kubernetes-dashboard local-path-storage "
+                       "metallb-system sealed-secrets sonarqube"))
+        return workload.ns;
+
+    // A chart gets its namespace only when it is installed.
+    const std::string own = base::replaced(workload.name, "release-name-", "") + '-';
+    for (const std::string name :
+         {"cert-manager", "ingress-nginx", "istiod", "keda", "metrics-server"})
+        if (own.starts_with(name + '-')) return name;
+    return {};
 }
 
-bool isAddOn(const ManifestSource& source) {
-    return isOfAddOn(namespaceOf(source));
+// By namespace. The application's own workloads give an empty name.
+std::set<std::pair<std::string, std::string>> addOnsIn(const ManifestSource& source) {
+    std::set<std::pair<std::string, std::string>> names;
+    for (const manifest::ManifestObject& object : source.objects)
+        if (const api::ObjectId id = api::idOf(object.json); api::info(id.kind).hasPods())
+            names.emplace(id.ns, addOnOf(id));
+    return names;
+}
+
+// A source without workloads goes by its namespace.
+std::string addOnOf(const ManifestSource& source) {
+    if (hasOwnWorkload(source)) return {};
+
+    const auto names = addOnsIn(source);
+    return names.empty() ? addOnOf(api::ObjectId{.ns = namespaceOf(source)})
+                         : names.begin()->second;
 }
 
 // An APIService and a Namespace lie in none, but belong to one.
@@ -29,24 +52,12 @@ std::string homeOf(const manifest::ManifestObject& object) {
     return id.ns.empty() ? api::Located{object.json}.text("spec.service.namespace") : id.ns;
 }
 
-std::set<std::string> namespacesWithWorkloads(const ManifestSource& source) {
-    std::set<std::string> names;
-    for (const manifest::ManifestObject& object : source.objects)
-        if (const api::ObjectId id = api::idOf(object.json); api::info(id.kind).hasPods())
-            names.insert(id.ns);
-    return names;
-}
-
 // Returns the folder of examples or tests that a source lies in, or an empty path.
 Folder examplesFolderOf(const Folder& root, const ManifestSource& source) {
     Folder folder = root;
     for (const Folder& name : source.folder.lexically_relative(root)) {
         folder /= name;
-        const std::string word = name.string();
-        if (base::isListed(word, "debug doc docs jenkins old sonarqube tmp") || namesTests(word) ||
-            word.starts_with("istio-1.") || word.starts_with("example") ||
-            word.starts_with("sample"))
-            return folder;
+        if (namesExamples(name.string())) return folder;
     }
     return {};
 }
@@ -68,15 +79,21 @@ bool namesTests(std::string_view folder) {
            name.starts_with("k6") || name.contains("load-test") || name.contains("loadtest");
 }
 
+bool namesExamples(std::string_view folder) {
+    return base::isListed(folder, "archetype-resources debug doc docs jenkins old sonarqube tmp") ||
+           namesTests(folder) || folder.starts_with("istio-1.") || folder.starts_with("example") ||
+           folder.starts_with("sample");
+}
+
 bool hasOwnWorkload(const ManifestSource& source) {
-    return !std::ranges::all_of(namespacesWithWorkloads(source), isOfAddOn);
+    return std::ranges::any_of(addOnsIn(source),
+                               [](const auto& each) { return each.second.empty(); });
 }
 
 void separateAddOns(std::vector<ManifestSource>& sources) {
     for (ManifestSource& source : std::exchange(sources, {})) {
-        const std::set<std::string> namespaces = namespacesWithWorkloads(source);
-        for (const std::string& ns : hasOwnWorkload(source) ? namespaces : decltype(namespaces)()) {
-            if (!isOfAddOn(ns)) continue;
+        for (const auto& [ns, addOn] : addOnsIn(source)) {
+            if (ns != addOn || !hasOwnWorkload(source)) continue;
 
             const auto its = std::ranges::stable_partition(
                 source.objects, [&](const auto& object) { return homeOf(object) != ns; });
@@ -91,20 +108,18 @@ void separateAddOns(std::vector<ManifestSource>& sources) {
 Variants leaveOutAddOns(const Folder& root, const std::string& wanted,
                         std::vector<const ManifestSource*>& sources) {
     Variants choice{.chosen = root, .others = {}, .areApplications = true};
-    const auto isOwn = [](const ManifestSource* each) {
-        return hasWorkload(*each) && !isAddOn(*each);
-    };
-    if (std::ranges::none_of(sources, isOwn)) return choice;
+    if (std::ranges::none_of(sources, [](const auto* each) { return hasOwnWorkload(*each); }))
+        return choice;
 
     for (const ManifestSource* source : sources)
-        if (isAddOn(*source) && hasWorkload(*source))
-            choice.others.push_back(root / namespaceOf(*source));
+        if (hasWorkload(*source) && !hasOwnWorkload(*source))
+            choice.others.push_back(root / addOnOf(*source));
 
     const bool isWanted = base::isAmong(root / wanted, choice.others);
     if (isWanted) choice = {.chosen = root / wanted, .others = {root}, .areApplications = true};
     std::erase_if(sources, [&](const ManifestSource* source) {
-        return isWanted ? namespaceOf(*source) != wanted
-                        : base::isAmong(root / namespaceOf(*source), choice.others);
+        const std::string addOn = addOnOf(*source);
+        return isWanted ? addOn != wanted : base::isAmong(root / addOn, choice.others);
     });
     return choice;
 }

@@ -7,8 +7,9 @@
 namespace maqueta::app {
 
 bool namesTests(std::string_view folder);
+bool namesExamples(std::string_view folder); // Or tests.
 
-// An add-on goes by the name of its namespace.
+// An add-on goes by the name of its namespace, or of a well-known workload.
 bool hasOwnWorkload(const ManifestSource& source);
 // Gives each add-on that shares a source with the application a source of its own.
 void separateAddOns(std::vector<ManifestSource>& sources);

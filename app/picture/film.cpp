@@ -151,7 +151,8 @@ public:
         const std::optional<base::Sentence> harm = diagram::harmIn(figure, *frame.picture);
         const QString state =
             harm ? views::sentenceText(*harm) : ExportText::tr("All pods are up.");
-        if (!isConcluded(frame)) last_.rest = state;
+        if (!isConcluded(frame) || (harm && last_.outcome == story::Outcome::Met))
+            last_.rest = state;
 
         // The conclusion of a machine's return is about that machine.
         const bool hasReturned = film_.laterAction > sim::Time() && isLastConclusion(frame, film_);

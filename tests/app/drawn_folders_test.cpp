@@ -132,6 +132,17 @@ private Q_SLOTS:
         QVERIFY(read("film.json").contains("/reviews") && !read("film.json").contains("/metrics"));
     }
 
+    void anAddOnWithoutNamespaceIsKnownByItsName() {
+        writeIn("wind/app.yaml", workload("gusts"));
+        writeIn("wind/components.yaml", workload("metrics-server"));
+
+        draw("--apply wind --no-state --to wind.json");
+        QVERIFY(read("wind.json").contains("/gusts") && !read("wind.json").contains("/metrics"));
+
+        draw("--apply wind --variant metrics-server --no-state --to wind.json");
+        QVERIFY(!read("wind.json").contains("/gusts") && read("wind.json").contains("/metrics"));
+    }
+
     void aServiceWithoutNamespaceJoinsItsPods() {
         write("talks.yaml",
               within("talks", "hall") +

@@ -119,6 +119,23 @@ private Q_SLOTS:
         QCOMPARE(callsIn("cv.json"), "frontend>texts?@frontend/config.ts:1");
     }
 
+    void composeAndManifestsTellWhoseAFolderIs() {
+        writeIn("mill/k8s/all.yaml", workload("wheel") + workload("gateway") + workload("grain"));
+        writeIn("mill/compose.yaml", "services:\n  wheel:\n    build:\n      context: .\n"
+                                     "      dockerfile: ./apps/first/Dockerfile\n");
+        writeIn("mill/apps/second/k8s/own.yaml",
+                "apiVersion: v1\nkind: Pod\nmetadata:\n  name: sacks\nspec:\n"
+                "  containers: [{name: c, image: example/sacks}]\n");
+        for (const QString folder :
+             {"apps/first", "apps/second", "apps/third", "src/Mill.ApiGateway"})
+            writeIn("mill/" + folder + "/main.py", "get('http://grain:80')\n");
+
+        draw("--apply mill --no-state --to mill.json");
+        QCOMPARE(callsIn("mill.json"), "gateway>grain?@src/Mill.ApiGateway/main.py:1 "
+                                       "wheel>grain?@apps/first/main.py:1 "
+                                       "sacks>grain?@apps/second/main.py:1");
+    }
+
     void aVariableInTheCodeNamesItsService() {
         writeIn("ward/k8s/all.yaml", workload("visits") + workload("doctor-service"));
         writeIn("ward/visits/main.js", "get(process.env.DOCTOR_SERVICE_URL)\n");

@@ -49,17 +49,19 @@ CallSearch::CallSearch(const Graph& graph)
     for (const Edge& edge : graph.edges) {
         if (edge.type == EdgeType::Calls && !edge.guessed)
             certainCalls_.emplace(edge.from, edge.to);
-        if (edge.type != EdgeType::Selects) continue;
-
-        behind_[edge.from].insert(edge.to);
-        listeners_[edge.port].insert(edge.to);
-        for (const ServicePort& port : graph.find(edge.from)->as<Service>()->ports)
-            if (port.nodePort != 0) nodePorts_[port.nodePort] = edge.to;
+        if (edge.type == EdgeType::Selects) noteSelected(edge);
     }
     for (const auto& [caller, service] : std::set(certainCalls_))
         for (const ObjectId& workload : behind_[service]) certainCalls_.emplace(caller, workload);
 
     for (const FoundCall& call : graph.foundCalls) outside_.addPublic(call.to.name);
+}
+
+void CallSearch::noteSelected(const Edge& edge) {
+    behind_[edge.from].insert(edge.to);
+    listeners_[edge.port].insert(edge.to);
+    for (const ServicePort& port : graph_.find(edge.from)->as<Service>()->ports)
+        if (port.nodePort != 0) nodePorts_[port.nodePort] = edge.to;
 }
 
 ObjectId CallSearch::serviceAt(std::string_view host, const ObjectId& caller) const {
@@ -89,7 +91,9 @@ ObjectId CallSearch::ownerOf(const std::string& path, std::string_view text) con
     if (const std::vector<std::string_view> names = base::split(path, '/'); holdsChartValues(path))
         return names.size() > 2 ? names_.named(names[names.size() - 2]) : ObjectId();
 
-    const ObjectId owner = names_.ownerOf(path);
+    ObjectId owner = names_.ownerOf(path);
+    if (owner.empty() && (isProgramCode(path) || listsLibraries(path)))
+        owner = folders_.ownerOf(path);
     return owner.name.contains("config") && mayBeServed(path) ? ObjectId() : owner;
 }
 

@@ -5,6 +5,7 @@
 
 #include "application/figure/found_calls.h"
 #include "application/figure/given_settings.h"
+#include "application/figure/program_folders.h"
 #include "application/figure/shared_keys.h"
 #include "application/figure/store_guesses.h"
 #include "application/figure/workload_names.h"
@@ -22,12 +23,15 @@ public:
 
     // `path` has slashes, and begins with the name of the folder that is searched.
     void read(const std::string& path, std::string_view text);
+    // YAML files may tell whose the others are, so they come here before any comes to read().
+    void readFirst(const std::string& path, std::string_view yaml) { folders_.read(path, yaml); }
     // Returns each call once, except calls that the graph already has without guessing.
     std::vector<FoundCall> finds() const;
     // See SharedKeys::decidedKeys().
     std::vector<FoundCall> decidedKeys() const { return shared_.decidedKeys(); }
 
 private:
+    void noteSelected(const Edge& edge);
     ObjectId ownerOf(const std::string& path, std::string_view text) const;
     void readText(std::string_view text, FoundCall find);
     void readLibraries(std::string_view text, FoundCall find);
@@ -70,6 +74,7 @@ private:
     std::map<std::pair<ObjectId, Outside>, FoundCall> loneClients_;
     OutsideNames outside_;
     WorkloadNames names_;
+    ProgramFolders folders_{names_};
     SharedKeys shared_;
     StoreGuesser stores_;
     std::map<std::int32_t, std::set<ObjectId>> listeners_; // By port.

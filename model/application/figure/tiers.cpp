@@ -94,6 +94,10 @@ Role roleOfWorkload(const Workload& workload) {
     const std::array lastWord{images.front().substr(images.front().find_last_of("-_") + 1)};
     if (roleBy(&RoleRow::images, lastWord) == Role::Monitor) return Role::Monitor;
     if (const auto role = roleBy(&RoleRow::schemes, workload.schemes)) return *role;
+
+    // So they do with a store, as in "rabbitmq-mqtt". Its other ports then count too.
+    if (!productIn(images.front()).empty())
+        for (const std::int32_t port : workload.ports) ports.push_back(std::to_string(port));
     return roleBy(&RoleRow::ports, ports).value_or(Role::Workload);
 }
 

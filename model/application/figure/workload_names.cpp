@@ -16,9 +16,7 @@ std::string lettersOfName(std::string_view name) {
 // Workloads with such an image get their programs from elsewhere.
 bool hasReadyMadeImage(const Node& workload) {
     return isKnownStore(workload) || isMonitor(workload) || tierOf(workload) == Tier::FrontEnd ||
-           base::isListed(imageNameOf(*workload.as<Workload>()),
-                          "alpine busybox curl debian golang image kubectl node openjdk php "
-                          "python ruby ubuntu unknown");
+           isBaseImage(imageNameOf(*workload.as<Workload>()));
 }
 
 // It keeps the records of a business's clients.
@@ -72,6 +70,11 @@ bool isGateway(std::string_view name) {
                                [&](std::string_view word) { return name.contains(word); });
 }
 
+bool isBaseImage(std::string_view name) {
+    return base::isListed(name, "alpine busybox curl debian golang image kubectl node openjdk php "
+                                "python ruby ubuntu unknown");
+}
+
 WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {
     const auto hasName = [&](const Node& node) {
         return stores == Stores::With || !isKnownStore(node);
@@ -84,6 +87,8 @@ WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {
         workloads.push_back(&node);
         add(node.id.name, node.id);
         if (node.id.name.contains("nginx")) add("nginx", node.id, 2);
+        if (node.id.name.contains("gateway"))
+            for (const char* name : {"gateway", "api-gateway"}) add(name, node.id, 2);
         for (const std::string_view word : base::wordsOf(node.id.name, "-"))
             if (word == "be" || word == "fe")
                 add(word == "be" ? "backend" : "frontend", node.id, 2);

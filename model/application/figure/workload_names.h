@@ -17,6 +17,8 @@ bool runsInBrowser(const Node& workload);
 // Browsers go to a workload of such a name, and others have its address only to send them there.
 bool mayHavePages(std::string_view name);
 bool isGateway(std::string_view name);
+// Many different programs run in an image of such a name, as in "python".
+bool isBaseImage(std::string_view name);
 
 class WorkloadNames {
 public:
@@ -32,6 +34,8 @@ public:
 
     // Returns the workloads that run the same image as this one, and so have the same sources.
     std::vector<ObjectId> twinsOf(const ObjectId& workload) const;
+    // Returns nothing unless there is one, or, with `takesTwins`, all run one image.
+    ObjectId onlyOf(std::set<ObjectId> workloads, bool takesTwins) const;
     // Returns a workload of the application's only server program, or nothing if there are more.
     ObjectId onlyProgram() const { return onlyProgram_; }
 
@@ -39,7 +43,6 @@ private:
     void add(std::string_view name, const ObjectId& workload, std::size_t firstTable = 0);
     void addShortNames(const std::vector<const Node*>& workloads);
     void addPrograms(const std::vector<const Node*>& workloads);
-    ObjectId onlyOf(std::set<ObjectId> workloads, bool takesTwins) const;
     ObjectId lookUp(std::string_view name, bool takesTwins) const;
     ObjectId resembling(std::string_view folder) const;
 
