@@ -13,7 +13,10 @@ maqueta_library(cluster full acts trace kubectl machines visits cluster USES maq
 maqueta_library(story light picture story history expectations USES maqueta_cluster)
 maqueta_library(manifest none manifest code USES maqueta_cluster)
 maqueta_library(application light application USES maqueta_story maqueta_manifest)
-maqueta_library(diagram light diagram USES maqueta_application)
+maqueta_library(layered full diagram/layered USES maqueta_application)
+maqueta_library(diagram light diagram EXCEPT "^diagram/layered/" USES maqueta_layered)
+# It uses the diagram's geometry.
+target_link_libraries(maqueta_layered PUBLIC maqueta_diagram)
 maqueta_library(document light document dump USES maqueta_diagram)
 maqueta_library(model none whatif lessons USES maqueta_document)
 
