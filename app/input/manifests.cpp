@@ -118,7 +118,7 @@ base::Result<Objects> readForDrawing(const fs::path& path, const InputOptions& o
 
     const base::Warnings before = input.warnings;
     warnOfLinks(path, input.warnings);
-    Objects objects = readRepository(path, *files, options.variant, read, input);
+    Objects objects = readRepository(path, *files, options, read, input);
     if (!objects.empty()) return objects;
 
     // Only its failure tells why a chart or a kustomization gave nothing.
@@ -140,8 +140,8 @@ base::Result<Objects> readAdapted(const fs::path& path, const InputOptions& opti
     // The file of a secretGenerator is mostly kept out of the repository.
     if (options.adapts && isFolder && !objects &&
         objects.error().message.contains("loading KV pairs"))
-        if (Objects plain = readRepository(path, {.manifests = {}, .passedOver = {path}},
-                                           options.variant, read, input);
+        if (Objects plain =
+                readRepository(path, {.manifests = {}, .passedOver = {path}}, options, read, input);
             !plain.empty())
             objects = std::move(plain);
 
@@ -251,7 +251,7 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
             within.root = path.string();
             if (!release.values.empty()) {
                 within.release = release.name;
-                within.values.insert(within.values.begin(), release.values.string());
+                within.values = {release.values.string()};
             }
 
             // What a folder that nobody has named fails with, becomes a warning.

@@ -62,7 +62,8 @@ void eraseDependencies(std::vector<std::filesystem::path>& folders) {
 
 class RepositoryReader {
 public:
-    RepositoryReader(const ReadPath& read, ManifestInput& input) : read_(read), input_(input) {}
+    RepositoryReader(const ReadPath& read, const InputOptions& options, ManifestInput& input)
+        : read_(read), hasValues_(!options.values.empty()), input_(input) {}
 
     void readAll(const manifest::FolderFiles& files) {
         std::vector<std::filesystem::path> skipped, charts;
@@ -72,7 +73,7 @@ public:
             if (manifest::folderKind(folder) == manifest::FolderKind::HelmChart)
                 charts.push_back(folder);
 
-        releases_.merge(releasesOf(charts, skipped));
+        if (!hasValues_) releases_.merge(releasesOf(charts, skipped));
         for (const auto& [chart, releases] : releases_)
             for (const Release& release : releases) std::erase(skipped, release.values);
         warnOfSkipped(skipped);
@@ -193,6 +194,8 @@ private:
                                        "has an image of its own: {names}"),
               {{"names", names}}},
              chart);
+
+        builtFolders_ += releases.size() - 1;
         for (const Release& release : releases) add(chart, chart, release);
     }
 
@@ -226,6 +229,7 @@ private:
     }
 
     const ReadPath& read_;
+    const bool hasValues_; // The person has then chosen a release.
     ManifestInput& input_;
     std::vector<ManifestSource> sources_;
     std::vector<std::filesystem::path> unbuilt_;
@@ -242,12 +246,12 @@ bool mayHoldManifests(const std::filesystem::path& file) {
 
 std::vector<manifest::ManifestObject> readRepository(const std::filesystem::path& root,
                                                      const manifest::FolderFiles& files,
-                                                     const std::string& wantedVariant,
+                                                     const InputOptions& options,
                                                      const ReadPath& read, ManifestInput& input) {
-    RepositoryReader reader(read, input);
+    RepositoryReader reader(read, options, input);
     reader.readAll(files);
     reader.readUnbuilt();
-    return reader.choose(root, wantedVariant);
+    return reader.choose(root, options.variant);
 }
 
 } // namespace maqueta::app

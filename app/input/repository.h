@@ -17,7 +17,7 @@ using ReadPath = std::function<base::Result<std::vector<manifest::ManifestObject
 // Adds its warnings and its variants to `input`.
 std::vector<manifest::ManifestObject> readRepository(const std::filesystem::path& root,
                                                      const manifest::FolderFiles& files,
-                                                     const std::string& wantedVariant,
+                                                     const InputOptions& options,
                                                      const ReadPath& read, ManifestInput& input);
 
 // Whether a file is worth a try as a manifest.

@@ -79,6 +79,10 @@ private Q_SLOTS:
 
         QVERIFY(draw("--apply dock --no-state --to dock.json").errors.contains(": cranes, ships"));
         QCOMPARE(read("dock.json").count("{\"id\":\"Deployment/"), 2);
+
+        const QString values = folder_.filePath("dock/ships/values-dev.yaml");
+        QVERIFY(
+            !draw("--apply dock --values " + values + " --to one.json").errors.contains("cranes"));
     }
 
     void theEnvironmentsOfAChartAreNoPrograms() {
