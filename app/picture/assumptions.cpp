@@ -247,11 +247,24 @@ std::set<std::string> failingImagesIn(const cluster::World& world) {
 
 } // namespace
 
+void addStandIns(std::vector<manifest::ManifestObject>& objects) {
+    for (const auto& [id, keys] : needsOf(objects)) addStandIn(id, keys, objects);
+}
+
+std::set<std::string> neverPulledImagesOf(const std::vector<manifest::ManifestObject>& objects) {
+    std::set<std::string> images;
+    for (const manifest::ManifestObject& object : objects)
+        for (const api::Located& container : api::containersOf(object.json))
+            if (container.text("imagePullPolicy") == "Never" && !container.text("image").empty())
+                images.insert(container.text("image"));
+    return images;
+}
+
 std::vector<std::string> assumeWhatIsLacking(HeadlessPlan& plan) {
     letNamedVolumesBind(plan.toDraw);
     moveLocalVolumes(plan);
 
-    for (const auto& [id, keys] : needsOf(plan.toDraw)) addStandIn(id, keys, plan.toDraw);
+    addStandIns(plan.toDraw);
     addAttachableDisks(plan.toDraw);
 
     history::History history = triedOut(plan);

@@ -6,9 +6,15 @@
 
 namespace maqueta::app {
 
-// Adds empty stand-ins to HeadlessPlan::toDraw, for the Secrets, ConfigMaps, claims and storage
-// classes that pods would wait for, and lets pods run that ask for machines which the model lacks.
-// Then it assumes that the programs work which still fail, and returns their images.
+// Adds empty Secrets, ConfigMaps, claims and storage classes in place of those that pods would wait
+// for. It changes none of the given objects.
+void addStandIns(std::vector<manifest::ManifestObject>& objects);
+// Their authors build them on the cluster's own machine.
+std::set<std::string> neverPulledImagesOf(const std::vector<manifest::ManifestObject>& objects);
+
+// Adds the stand-ins to HeadlessPlan::toDraw, and lets pods run that ask for disks or machines
+// which the model lacks. Then it assumes that the programs work which still fail, and returns their
+// images.
 std::vector<std::string> assumeWhatIsLacking(HeadlessPlan& plan);
 
 } // namespace maqueta::app

@@ -26376,6 +26376,14 @@ GPL-3.0-or-later</translation>
         <source>Some pods do not fit on the usual ones.</source>
         <translation>Algunos pods no caben en los habituales.</translation>
     </message>
+    <message>
+        <source>Image &lt;b&gt;%1&lt;/b&gt;</source>
+        <translation>Imagen &lt;b&gt;%1&lt;/b&gt;</translation>
+    </message>
+    <message>
+        <source>It is never pulled, so it is put on the nodes.</source>
+        <translation>Nunca se descarga, así que se pone en los nodos.</translation>
+    </message>
 </context>
 <context>
     <name>maqueta::app::KeysSheet</name>

@@ -51,6 +51,16 @@ class ImportReviewTest : public QObject {
             if (b->text().startsWith(word)) return b;
         return nullptr;
     }
+    // The window asks before it leaves a cluster that earlier files have changed.
+    std::unique_ptr<QTimer> discardChangesWhenAsked() {
+        auto look = std::make_unique<QTimer>();
+        connect(look.get(), &QTimer::timeout, this, [] {
+            if (auto* question = qobject_cast<QMessageBox*>(QApplication::activeModalWidget()))
+                question->button(QMessageBox::Discard)->click();
+        });
+        look->start(20);
+        return look;
+    }
     // Titles of what was applied so far, the newest last.
     QStringList applied() const {
         QStringList out;
@@ -135,17 +145,32 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(applied().join(' ').contains("both.yaml"), waitMs);
     }
 
+    void aRepositoryRunsWithoutItsSecretAndItsRegistry() {
+        QVERIFY(QDir(stage_.folder()).mkdir("bakery"));
+        write("bakery/oven.yaml",
+              QByteArray(clean).replace(
+                  "name: c,",
+                  "name: c, imagePullPolicy: Never, envFrom: [{secretRef: {name: recipe}}],"));
+        const auto discarding = discardChangesWhenAsked();
+
+        stage_.window().findChild<app::PathSorter*>()->open({stage_.folder() + "/bakery"});
+        QTRY_VERIFY_WITH_TIMEOUT(isOpen() && button("Apply")->isEnabled(), waitMs);
+        box()->findChild<QComboBox*>()->setCurrentIndex(1);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            text().contains("Secret recipe") && text().contains("Image plain:1"), waitMs);
+        button("Apply")->click();
+        QTRY_VERIFY_WITH_TIMEOUT(!box() && applied().join(' ').contains("bakery"), waitMs);
+
+        stage_.goTo(stage_.picture().now + sim::minutes(1));
+        QCOMPARE(stage_.picture().pods.size(), 1);
+        QCOMPARE(stage_.picture().pods.front().look, cluster::PodLook::Ready);
+    }
+
     void aDumpOpensAsACopyWithoutAFile() {
         const std::string dump = base::Json(app::madeCluster(3, 20)).dump();
         const QString path = write("live.json", QByteArray::fromStdString(dump));
         stage_.settle();
-        // The files above have changed the cluster, so the window asks before it leaves it.
-        QTimer look;
-        connect(&look, &QTimer::timeout, this, [] {
-            if (auto* question = qobject_cast<QMessageBox*>(QApplication::activeModalWidget()))
-                question->button(QMessageBox::Discard)->click();
-        });
-        look.start(20);
+        const auto discarding = discardChangesWhenAsked();
         dropFile(path);
         QTRY_VERIFY_WITH_TIMEOUT(stage_.window().findChild<QDialog*>("origin"), waitMs);
         auto* found = stage_.window().findChild<QDialog*>("origin");

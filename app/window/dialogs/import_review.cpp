@@ -1,6 +1,7 @@
 #include "app/window/dialogs/import_review.h"
 
 #include "app/input/manifests.h"
+#include "app/picture/assumptions.h"
 #include "app/picture/design.h"
 #include "app/session/questions.h"
 #include "app/session/ready_made_clusters.h"
@@ -111,6 +112,18 @@ ImportReview::ImportReview(Session& session, QStringList files, ImportOccasion o
     read();
 }
 
+// A single file may lack something on purpose. A repository lacks what its authors keep private.
+void ImportReview::Read::addWhatIsLacking(bool isRepository, api::Version version,
+                                          const std::atomic<bool>* stop) {
+    if (!input.objects) return;
+
+    if (isRepository) {
+        addStandIns(*input.objects);
+        images = neverPulledImagesOf(*input.objects);
+    }
+    workers = workersLackingFor(reviewOfDesign(*input.objects, {}, version), stop);
+}
+
 // Another program may have to build the files first. The cluster does not wait for it.
 void ImportReview::read() {
     std::vector<std::filesystem::path> paths;
@@ -121,10 +134,11 @@ void ImportReview::read() {
     const auto moment = session_.latest();
     options.version = moment && !form_->wantsNewCluster() ? moment->frame.picture->version
                                                           : session_.newVersion();
-    const bool addsWorkers =
+    const bool isFolder = QFileInfo(files_.constFirst()).isDir();
+    const bool addsToCluster =
         options.adapts && (form_->wantsNewCluster() || occasion_ == ImportOccasion::Start);
     jobs_.start(
-        [this, paths, options, addsWorkers](Job& job) -> base::Result<Read> {
+        [this, paths, options, isFolder, addsToCluster](Job& job) -> base::Result<Read> {
             QString said;
             const auto hear = [&](const std::string& piece) {
                 said = lastMessages(said, piece);
@@ -141,15 +155,14 @@ void ImportReview::read() {
                     input.warnings.push_back({.message = line.toStdString()});
 
             Read all{std::move(input), inputName(paths.front())};
-            if (addsWorkers && all.input.objects)
-                all.workers = workersLackingFor(
-                    reviewOfDesign(*all.input.objects, {}, *options.version), job.cancelled());
+            if (addsToCluster) all.addWhatIsLacking(isFolder, *options.version, job.cancelled());
             return all;
         },
         [this](base::Result<Read> all) {
             if (!all) return judge({.objects = all.error()});
             name_ = views::toQString(all->name);
             workers_ = std::move(all->workers);
+            images_ = std::move(all->images);
             judge(std::move(all->input));
         });
 }
@@ -179,7 +192,7 @@ void ImportReview::take(std::shared_ptr<const manifest::Review> review) {
         return object->title == "namespace/" + form_->options().targetNamespace;
     };
     const bool addsNothing =
-        workers_.empty() && std::ranges::all_of(standInsOf(*review_), isTarget);
+        workers_.empty() && images_.empty() && std::ranges::all_of(standInsOf(*review_), isTarget);
     if (first && !asks_ && review_->isPlain() && addsNothing) {
         apply();
         // No box told what the file brings.
@@ -208,6 +221,8 @@ void ImportReview::apply() {
     std::vector<cluster::Intervention> acts;
     for (const cluster::MachineSpec& worker : workers_)
         acts.emplace_back(cluster::AddMachine{worker});
+    for (const std::string& image : images_)
+        acts.emplace_back(cluster::PublishImage{.image = image, .onlyOnNodes = true});
     acts.emplace_back(review_->act(called().toStdString()));
 
     accept();
@@ -334,7 +349,7 @@ QString ImportReview::page() const {
         errors(review_->warnings);
     }
     const auto standIns = standInsOf(*review_);
-    if (!standIns.empty() || !workers_.empty())
+    if (!standIns.empty() || !workers_.empty() || !images_.empty())
         heading(QStringLiteral("+"), views::Tone::Running, tr("Also created"));
     for (const manifest::ReviewedObject* object : standIns)
         line(QStringLiteral("%1 <b>%2</b>")
@@ -343,6 +358,9 @@ QString ImportReview::page() const {
     if (!workers_.empty())
         line(tr("More workers: %1").arg(workers_.size()),
              tr("Some pods do not fit on the usual ones."));
+    for (const std::string& image : images_)
+        line(tr("Image <b>%1</b>").arg(views::toQString(image).toHtmlEscaped()),
+             tr("It is never pulled, so it is put on the nodes."));
     const auto any = [&](bool stored) {
         return std::ranges::count(review_->accepted, stored, &manifest::ReviewedObject::isStored) >
                0;

@@ -18,6 +18,7 @@
 #include <QTimer>
 
 #include <memory>
+#include <set>
 
 namespace maqueta::app {
 
@@ -33,7 +34,7 @@ public:
     const manifest::Review& review() const { return *review_; } // when applied() is emitted
 
 Q_SIGNALS:
-    // The last act applies the objects. Those before it add workers.
+    // The last act applies the objects. Those before it add workers and images.
     void applied(const std::vector<maqueta::cluster::Intervention>& acts, bool toNewCluster);
 
 protected:
@@ -44,6 +45,10 @@ private:
         ManifestInput input;
         std::string name = {};
         std::vector<cluster::MachineSpec> workers = {};
+        std::set<std::string> images = {};
+
+        void addWhatIsLacking(bool isRepository, api::Version version,
+                              const std::atomic<bool>* stop);
     };
 
     void judge(ManifestInput input);
@@ -66,6 +71,7 @@ private:
     QTimer afterTyping_;
     std::shared_ptr<const manifest::Review> review_;
     std::vector<cluster::MachineSpec> workers_; // A design needs them beside the usual ones.
+    std::set<std::string> images_;              // No registry has them.
     QLabel* title_;
     QLabel* summary_;
     ImportForm* form_;
