@@ -47,6 +47,8 @@ Needs needsOf(const std::vector<manifest::ManifestObject>& objects) {
 constexpr const char* ofDisks = "ebs.csi.aws.com";
 constexpr const char* ofShares = "efs.csi.aws.com";
 
+constexpr const char* defaultClassNote = "storageclass.kubernetes.io/is-default-class";
+
 // Returns the claims that several nodes will mount. Pods on one machine can share a disk, but these
 // will be spread.
 std::set<api::ObjectId> sharedClaimsOf(const std::vector<manifest::ManifestObject>& objects) {
@@ -96,12 +98,32 @@ base::Json& addStandIn(const api::ObjectId& id, const std::set<std::string>& key
     return objects.emplace(objects.begin())->json = std::move(json);
 }
 
-// The model's own class has local disks, which would tie each store to the lost worker. A cloud's
-// default class does not.
+// Such claims then get the default class, unless a volume of that class is written for them.
+void dropStandardClass(std::vector<manifest::ManifestObject>& objects) {
+    const auto isStandardVolume = [](const manifest::ManifestObject& object) {
+        return api::idOf(object.json).kind == "PersistentVolume" &&
+               api::Located{object.json}.text("spec.storageClassName") == "standard";
+    };
+    if (std::ranges::any_of(objects, isStandardVolume)) return;
+
+    for (manifest::ManifestObject& object : objects)
+        for (const char* path : {"spec", "spec.volumeClaimTemplates.spec"})
+            for (const api::Located& spec : api::Located{object.json}.all(path)) {
+                if (spec.text("storageClassName") != "standard") continue;
+
+                object.json[base::Json::json_pointer(spec.pointer)].erase("storageClassName");
+                object.text.clear();
+            }
+}
+
+// The model's own class, "standard", has local disks, which would tie each store to the lost
+// worker. A cloud's class of that name does not, nor does its default one.
 void addAttachableDisks(std::vector<manifest::ManifestObject>& objects) {
     const auto decidesItself = [](const manifest::ManifestObject& object) {
-        const bool isWritten = !object.file.empty();
-        return object.isExample || (isWritten && api::idOf(object.json).kind == "StorageClass");
+        const api::ObjectId id = api::idOf(object.json);
+        const base::Json& notes = api::Located{object.json}.at("metadata.annotations").value;
+        return object.isExample || (id.kind == "StorageClass" &&
+                                    (id.name == "standard" || notes.contains(defaultClassNote)));
     };
     const auto hasClaim = [](const manifest::ManifestObject& object) {
         return api::idOf(object.json).kind == "PersistentVolumeClaim" ||
@@ -110,6 +132,7 @@ void addAttachableDisks(std::vector<manifest::ManifestObject>& objects) {
     if (std::ranges::any_of(objects, decidesItself) || std::ranges::none_of(objects, hasClaim))
         return;
 
+    dropStandardClass(objects);
     const std::set<api::ObjectId> shared = sharedClaimsOf(objects);
     bool hasShare = false;
     for (manifest::ManifestObject& object : objects) {
@@ -126,7 +149,7 @@ void addAttachableDisks(std::vector<manifest::ManifestObject>& objects) {
 
     base::Json& disks =
         addStandIn({.kind = "StorageClass", .name = "attachable-disk"}, {}, objects);
-    disks["metadata"]["annotations"]["storageclass.kubernetes.io/is-default-class"] = "true";
+    disks["metadata"]["annotations"][defaultClassNote] = "true";
 }
 
 // A claim that names its volume would wait for ever if that is missing, or if the claim got the

@@ -135,12 +135,14 @@ views::Caption openingOf(const FilmOptions& film, const views::Frame& frame) {
 // Below a step it says what that means for the application, in place of why Kubernetes does it.
 class ApplicationCaptions {
 public:
-    explicit ApplicationCaptions(const FilmOptions& film) : film_(film) {}
+    ApplicationCaptions(const FilmOptions& film, sim::Time begin) : film_(film), begin_(begin) {}
 
     // The frames must come in their order.
     views::Caption of(const views::Frame& frame, const diagram::Board& figure) {
-        // A later action must not open the film again, or begin with step 1.
-        if (isBeforeFirstStep(frame)) return last_.bold.isEmpty() ? openingOf(film_, frame) : last_;
+        // An earlier action, such as a new worker, is no part of the film. A later one must not
+        // open it again, or begin with step 1.
+        if (isBeforeFirstStep(frame) || frame.story->action->at < begin_)
+            return last_.bold.isEmpty() ? openingOf(film_, frame) : last_;
 
         last_ = frame.caption;
         if (frame.story->action->at < film_.laterAction)
@@ -165,6 +167,7 @@ public:
 
 private:
     const FilmOptions& film_;
+    const sim::Time begin_;
     views::Caption last_;
     int earlierSteps_ = 0;
 };
@@ -274,7 +277,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     const auto failed = [&](const QString& why) {
         return ExportOutcome{Kind::Failed, ExportText::tr("%1 is not written: %2").arg(path, why)};
     };
-    const double begin = player.displayed().movie;
+    const auto [begin, firstMoment] = player.displayed();
     const double end = filmEnd(player, film), hold = holdBeforeAction(player);
     const bool tellsOfApplication = film.wholeStory && wanted.liveBoard;
     const std::vector<double> times =
@@ -292,7 +295,7 @@ ExportOutcome exportFilm(Player& player, const views::PictureOptions& wanted,
     options.stock = &stock;
     std::unique_ptr<views::FilmWriter> writer;
     QImage last;
-    ApplicationCaptions captions(film);
+    ApplicationCaptions captions(film, firstMoment);
     views::Transition transition;
     const int frames = std::max(1, int(std::lround(wholeMs / frameMs)));
     for (int i = 0; i < frames; ++i) {

@@ -157,6 +157,15 @@ private Q_SLOTS:
         QVERIFY(read("talks.json").contains("Service/talks/door"));
     }
 
+    void anAddressLeadsToTheChartThatIsNotFetched() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        writeChart("maps", workload("web", {}, variable("CACHE_HOST", "maps-redis-master")),
+                   ", dependencies: [{name: redis, version: 1.0.0}]");
+
+        draw("--apply maps --no-state --to maps.json");
+        QCOMPARE(callsIn("maps.json"), "web>release-name-redis?");
+    }
+
     void aChartJoinsTheNamespaceOfTheRest() {
         if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
         writeChart("mill/door", ingress("{{ .Release.Namespace }}", "web"));

@@ -359,6 +359,17 @@ private Q_SLOTS:
 
         QVERIFY(storyOf("hay").contains("is back"));
         QVERIFY(storyOf("pond").contains("was replaced after"));
+
+        // Neither a cloud's class "standard" nor a further class makes a disk local.
+        write(
+            "disks.yaml",
+            read("disks.yaml")
+                    .replace("claimName: pond", "claimName: hay")
+                    .replace("accessModes", "storageClassName: standard, accessModes") +
+                "---\n{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: files}, "
+                "provisioner: file.csi.azure.com}");
+        draw("--apply disks.yaml --lose worker --to disks.html");
+        QVERIFY(read("disks.html").contains("still attached"));
     }
 
     void theMachinesOfAnotherClusterAreAssumed() {

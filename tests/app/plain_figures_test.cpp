@@ -92,6 +92,22 @@ private Q_SLOTS:
         QVERIFY(!figure.contains("rules"));
     }
 
+    void aMissingStoreHasTheShapeOfOne() {
+        QVERIFY(figureOf(workload("ant", {}, variable("A_URL", "redis://nest:6379")))
+                    .contains("cylinder"));
+        QVERIFY(!figureOf(workload("ant", {}, variable("A_URL", "http://nest:80")))
+                     .contains("cylinder"));
+    }
+
+    void aPageCallsTheOtherListenerOnItsPort() {
+        const QByteArray port = "ports: [{containerPort: 8080}],";
+        writeIn("cup/k8s/all.yaml", workload("frontend", {}, port) + workload("scores", {}, port));
+        writeIn("cup/frontend/main.js", "open('ws://localhost:8080/ws')\n");
+
+        draw("--apply cup --no-state --to cup.json");
+        QCOMPARE(callsIn("cup.json"), "frontend>scores?@frontend/main.js:1");
+    }
+
     void aTopicRunsNoPods() {
         const QString figure = figureOf(
             workload("ant") + "---\n{apiVersion: kafka.strimzi.io/v1, "

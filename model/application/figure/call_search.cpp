@@ -234,10 +234,12 @@ ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port, const 
 
 // Returns the only workload that listens on the port, if the caller likely means it.
 ObjectId CallSearch::listenerAt(std::int32_t port, bool isLocal, const ObjectId& caller) {
-    const auto found = listeners_.find(port);
-    if (port == 0 || found == listeners_.end() || found->second.size() != 1) return {};
+    // A page does not call the server that it came from by its port.
+    std::set<ObjectId> listeners = listeners_[port];
+    if (runsInBrowser(*graph_.find(caller))) listeners.erase(caller);
+    if (port == 0 || listeners.size() != 1) return {};
 
-    const ObjectId& server = *found->second.begin();
+    const ObjectId& server = *listeners.begin();
     if (server.ns != caller.ns) return {};
     if (const Node& store = *graph_.find(server); isKnownStore(store))
         return hasOtherServer(caller, store) ? ObjectId() : server;

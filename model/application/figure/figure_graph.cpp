@@ -108,12 +108,20 @@ public:
     }
 
 private:
-    // "release-name-redis" is "redis" or "shop-redis" once the chart is installed.
+    // "release-name-redis" is "redis" or "shop-redis" once the chart is installed. One that is not
+    // fetched may also bring "shop-redis-master".
     ObjectId serviceOfReleaseCalled(const ObjectId& asked) const {
-        for (std::string_view rest = asked.name; !rest.empty(); rest = base::cut(rest, '-').second)
-            if (ObjectId id{"Service", asked.ns, "release-name-" + std::string(rest)};
-                graph_.find(id))
-                return id;
+        const auto serviceCalled = [&](std::string_view name) {
+            return graph_.find({"Service", asked.ns, "release-name-" + std::string(name)});
+        };
+
+        for (std::string_view rest = asked.name; !rest.empty();
+             rest = base::cut(rest, '-').second) {
+            if (const Node* same = serviceCalled(rest)) return same->id;
+
+            const Node* chart = serviceCalled(base::cut(rest, '-').first);
+            if (chart && chart->labels.contains(missingChartLabel)) return chart->id;
+        }
         return {};
     }
 

@@ -15,7 +15,7 @@ constexpr double endOfQueue = 24;
 constexpr std::int32_t mostPods = 8; // More are counted.
 
 Element::Form formOf(const FigurePart& part) {
-    switch (part.role) {
+    switch (shapeOf(part)) {
     case FigurePart::Role::Visitors: return Element::Form::Visitors;
     case FigurePart::Role::Entry: return Element::Form::Ingress;
     case FigurePart::Role::Store: return Element::Form::Store;
@@ -57,7 +57,7 @@ Label::Style partNameStyle(const FigurePart& part) {
 // Left and right together.
 double faceSidePadding(const FigurePart& part) {
     if (part.role == FigurePart::Role::Entry) return 36;
-    if (part.role == FigurePart::Role::Queue) return 16 + endOfQueue;
+    if (shapeOf(part) == FigurePart::Role::Queue) return 16 + endOfQueue;
     if (part.isListed) return 24;
     return part.keepsPods ? 14 : 17;
 }
@@ -163,7 +163,7 @@ Point Face::size() const {
 
     size.x += faceSidePadding(part_);
     return {std::max(leastWidth, std::ceil(size.x)),
-            size.y + (part_.role == Role::Store ? lidOfStore + usualPadding - padding_ : 0)};
+            size.y + (shapeOf(part_) == Role::Store ? lidOfStore + usualPadding - padding_ : 0)};
 }
 
 std::size_t Face::draw(Sketch& sketch, const Box& box) const {
@@ -177,8 +177,8 @@ std::size_t Face::draw(Sketch& sketch, const Box& box) const {
     sketch[body].broken = part_.broken;
     sketch[body].hollow = part_.role == Role::Missing || part_.lacksPods;
 
-    const Point middle = box.centre() + Point{part_.role == Role::Queue ? -0.4 * endOfQueue : 0,
-                                              part_.role == Role::Store ? lidOfStore / 3 : 0};
+    const Point middle = box.centre() + Point{shapeOf(part_) == Role::Queue ? -0.4 * endOfQueue : 0,
+                                              shapeOf(part_) == Role::Store ? lidOfStore / 3 : 0};
     // Its rows and their items stand further apart where the box has room to spare.
     const Point spare = Point{box.w, box.h} - size();
     const double pitch = faceRow + std::clamp(spare.y / 4, 0.0, 2.5);

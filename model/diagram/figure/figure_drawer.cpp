@@ -353,7 +353,7 @@ private:
             });
         };
         const auto has = [&](Role role) {
-            return base::findBy(figure_.parts, &FigurePart::role, role) != nullptr;
+            return std::ranges::count(figure_.parts, role, shapeOf) > 0;
         };
         const bool all = !survey_.options().fillsPage;
         if (all && anyLine([](const Connector& line) { return !line.dashed; }))

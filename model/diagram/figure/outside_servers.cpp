@@ -1,5 +1,6 @@
 #include "diagram/figure/outside_servers.h"
 
+#include "application/figure/side_file.h"
 #include "application/figure/tiers.h"
 #include "base/strings.h"
 
@@ -41,11 +42,19 @@ std::string nameOfBox(const application::Node& node, const application::Graph& g
 
 application::Outside serverBehind(const application::Node& node) {
     const auto* service = node.as<application::Service>();
+    if (node.labels.contains(application::missingChartLabel))
+        return application::outsideServerAt({}, 0, application::productIn(node.id.name));
     if (!service || !service->selector.empty()) return application::Outside::No;
     if (service->ports.empty() && !service->externalName.empty())
         return application::outsideServerAt({}, 0, node.id.name);
     return application::outsideServerAt(
         {}, service->ports.empty() ? 0 : service->ports.front().port, {});
+}
+
+application::Outside serverMissedBy(const application::Problem& problem) {
+    if (problem.certain) return application::Outside::No;
+    return application::outsideServerAt({}, problem.port,
+                                        application::productIn(problem.target.name));
 }
 
 } // namespace maqueta::diagram

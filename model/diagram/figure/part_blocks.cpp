@@ -14,9 +14,10 @@ layered::Block blockOfPart(const FigurePart& part, Point size) {
     const std::string key = (part.isRest ? "~" : part.name + ' ') + part.key;
     layered::Block block{key, part.group, size.x, size.y};
     if (part.role == Role::Visitors) block.stands = layered::Stands::First;
-    if (holdsData(part)) block.stands = layered::Stands::Last;
+    const bool isOfData = shapeOf(part) == Role::Store || shapeOf(part) == Role::Queue;
+    if (isOfData) block.stands = layered::Stands::Last;
     block.grows = part.role != Role::Visitors;
-    block.round = holdsData(part) || isWayIn(part);
+    block.round = isOfData || isWayIn(part);
     return block;
 }
 

@@ -339,6 +339,9 @@ private:
         part.isHub = plan.hubCallers > 0;
         part.problem = plan.problems.front();
         part.broken = problem.certain;
+        if (const application::Outside what = serverMissedBy(problem);
+            what != application::Outside::No)
+            part.likelyRole = what == application::Outside::Queue ? Role::Queue : Role::Store;
     }
 
     void addPaths(const ObjectId& from, const ObjectId& service, FigureCall& call) const {

@@ -14,6 +14,7 @@ struct FigurePart {
     std::string key;               // As Unit::key.
     application::ObjectId id = {}; // As Unit::id.
     Role role = Role::Workload;
+    Role likelyRole = Role::Missing; // Of a missing part, by its name and its port.
     const application::Node* node = nullptr;
     // Its Services, and any other objects that its box stands for.
     std::vector<const application::Node*> services = {};
@@ -86,6 +87,10 @@ inline bool isWayIn(const FigurePart& part) {
 
 inline bool holdsData(const FigurePart& part) {
     return part.role == FigurePart::Role::Store || part.role == FigurePart::Role::Queue;
+}
+
+inline FigurePart::Role shapeOf(const FigurePart& part) {
+    return part.role == FigurePart::Role::Missing ? part.likelyRole : part.role;
 }
 
 inline bool isRegistry(const FigurePart& part) {
