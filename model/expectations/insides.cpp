@@ -123,6 +123,17 @@ struct MachineFileMatches final : Condition {
     }
 };
 
+// A goal is asked many times a second, and its file seldom changes. The result lasts until the next
+// call.
+const base::Result<ShelfSnapshot>& snapshotIn(const std::string& content) {
+    constexpr std::size_t mostKept = 4;
+    thread_local std::map<std::string, base::Result<ShelfSnapshot>> known;
+    if (const auto found = known.find(content); found != known.end()) return found->second;
+
+    if (known.size() == mostKept) known.clear();
+    return known.emplace(content, unpackSnapshot(content, {})).first->second;
+}
+
 // A file on a machine is an intact snapshot of etcd, from a time when an object did or did not
 // exist.
 struct SnapshotFile final : Condition {
@@ -144,7 +155,7 @@ struct SnapshotFile final : Condition {
         const network::MachineId id = seen.world->findMachine(machine);
         const std::string content =
             id.valid() ? readMachineFile(*seen.world, id, path).value_or("") : "";
-        const auto snapshot = unpackSnapshot(content, path);
+        const auto& snapshot = snapshotIn(content);
         const auto saved = snapshot ? object.find(snapshot->content.root.table) : api::Versioned();
         // An emptied cluster makes some objects anew, under their old names.
         const auto first =
