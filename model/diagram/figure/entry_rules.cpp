@@ -32,7 +32,7 @@ std::ptrdiff_t entriesOf(const application::Graph& graph) {
            (std::ranges::any_of(graph.nodes, isRouter) ? 1 : 0);
 }
 
-// Otherwise monitoring or a store is what the application offers.
+// Otherwise monitoring is what the application offers.
 bool hasMorePrograms(const application::Graph& graph) {
     std::size_t programs = 0, monitors = 0;
     for (const application::Node& node : graph.nodes)
@@ -69,8 +69,8 @@ bool EntryRules::isSpareEntry(const application::Node& service, const Plan& plan
     const bool isStore = application::isKnownStore(*plan.main);
     if (isStore && isNodePort(service)) return true;
     if (hasSavedEntry(service)) return false;
-    if (isStore || application::isMonitor(*plan.main)) return hasManyEntries_ || isAboutPrograms_;
-    if (!hasManyEntries_) return false;
+    if (application::isMonitor(*plan.main)) return hasManyEntries_ || isAboutPrograms_;
+    if (isStore || !hasManyEntries_) return hasManyEntries_;
 
     const bool isForDevelopers = hasMainEntry_ && isNodePort(service) &&
                                  !application::mayHavePages(service.id.name) &&
