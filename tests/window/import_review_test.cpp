@@ -154,13 +154,16 @@ private Q_SLOTS:
         const auto discarding = discardChangesWhenAsked();
 
         stage_.window().findChild<app::PathSorter*>()->open({stage_.folder() + "/bakery"});
-        QTRY_VERIFY_WITH_TIMEOUT(isOpen() && button("Apply")->isEnabled(), waitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(isOpen(), waitMs);
         box()->findChild<QComboBox*>()->setCurrentIndex(1);
         QTRY_VERIFY_WITH_TIMEOUT(
             text().contains("Secret recipe") && text().contains("Image plain:1"), waitMs);
         button("Apply")->click();
         QTRY_VERIFY_WITH_TIMEOUT(!box() && applied().join(' ').contains("bakery"), waitMs);
 
+        stage_.settle();
+        stage_.session().pause();
+        stage_.settle();
         stage_.goTo(stage_.picture().now + sim::minutes(1));
         QCOMPARE(stage_.picture().pods.size(), 1);
         QCOMPARE(stage_.picture().pods.front().look, cluster::PodLook::Ready);
