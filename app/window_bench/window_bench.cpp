@@ -241,16 +241,22 @@ std::optional<Figure> frameDrag(Lab&) {
     stage.window->show();
     views::CanvasView* canvas = stage.window->canvas();
     if (!stage.waitFor([&] { return canvas->currentFrame().application != nullptr; })) return {};
+
+    const auto& scene = *static_cast<const views::CanvasScene*>(canvas->scene());
+    const auto isArranged = [&] { return !scene.isArranging(); };
     canvas->setSubject(cluster::Subject::Application);
     QCoreApplication::processEvents();
+    if (!stage.waitFor(isArranged)) return {};
     canvas->actualSize(); // Where all of it is in sight, its units are folded.
+    if (!stage.waitFor(isArranged)) return {};
+
     const base::Json named = objects[objects.size() / 2].at("metadata");
     const views::Part card =
         views::objectPart("Deployment", named.at("namespace").get<std::string>(),
                           named.at("name").get<std::string>());
     canvas->select({card});
     QCoreApplication::processEvents();
-    if (canvas->boxOf(card).isNull()) return {};
+    if (!stage.waitFor(isArranged) || canvas->boxOf(card).isNull()) return {};
     canvas->centerOn(canvas->boxOf(card).center());
     const QRectF box = canvas->mapFromScene(canvas->boxOf(card)).boundingRect();
     if (canvas->partAt(box.topRight().toPoint() + QPoint(-30, 6)) != card) return {};
