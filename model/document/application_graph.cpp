@@ -23,11 +23,14 @@ Applies appliesOf(const history::History& history) {
     return applies;
 }
 
-// Nothing has happened but that manifests were applied for a drawing, and workers added for them.
+// Nothing has happened but that manifests were applied for a drawing, with their workers and
+// images.
 bool onlyTriesOut(const history::History& history) {
     const auto belongsToIt = [](const history::Act* act) {
         const auto* apply = std::get_if<cluster::ApplyObjects>(&act->what);
-        return apply ? apply->forDrawing : std::holds_alternative<cluster::AddMachine>(act->what);
+        const auto* image = std::get_if<cluster::PublishImage>(&act->what);
+        if (apply) return apply->forDrawing;
+        return image ? image->onlyOnNodes : std::holds_alternative<cluster::AddMachine>(act->what);
     };
     const std::vector<const history::Act*> path = history.journal().path();
     return !appliesOf(history).empty() &&

@@ -133,6 +133,16 @@ std::string textToApply(Json object, const Originals& originals, const store::Ro
     return writeManifest(object);
 }
 
+// A stand-in has made-up values until a person changes it. A namespace and an account have none.
+bool hasMadeUpValues(const Json& object, const Originals& originals, const store::Root& root) {
+    if (object["kind"] == "Secret" && originals.isUnasked(object)) return true;
+
+    const Original* original = originals.find(object);
+    return original && original->isStandIn && object["kind"] != "Namespace" &&
+           object["kind"] != "ServiceAccount" &&
+           original->changedTo(object, root) == *original->object;
+}
+
 void appendDocument(std::string& out, const std::string& text) {
     // kubectl reads a file that begins with a brace as JSON, where no separator may stand.
     const bool likeJson = text[text.find_first_not_of(" \t\r\n")] == '{';
@@ -212,8 +222,8 @@ ClusterYaml yamlToApply(const store::Root& root, const Originals& originals) {
     std::vector<Json> objects = objectsToApply(root);
     sortAsInFiles(objects, originals);
     for (Json& object : objects) {
-        // Its values are made up, and would replace the real ones.
-        if (object["kind"] == "Secret" && originals.isUnasked(object)) continue;
+        // Applied elsewhere, made-up values would replace the real ones.
+        if (hasMadeUpValues(object, originals, root)) continue;
         if (!hasPlaceholder(object)) {
             appendDocument(documents, textToApply(std::move(object), originals, root));
             continue;

@@ -136,6 +136,7 @@ void Originals::addFiles(const cluster::ApplyObjects& apply) {
         original.object = &object;
         original.text = apply.texts[i];
         original.edits.clear();
+        original.isStandIn = base::isAmong(api::idOf(object).text(), apply.standIns);
         omitNamespace_ |= cluster::objectOf(object).ns == "default" &&
                           !at(object, "metadata").contains("namespace");
     }

@@ -42,6 +42,7 @@ struct Original {
     bool requested = false; // A client's request or a restore may have changed it.
     bool deleted = false;   // A person asked for that, under this name.
     bool renamed = false;
+    bool isStandIn = false;    // See ApplyObjects::standIns.
     api::Version version = {}; // of the cluster, which may have dropped fields of `object`
 
     // Returns the manifest without a number of replicas that nobody asked for.

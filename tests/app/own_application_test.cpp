@@ -372,6 +372,18 @@ private Q_SLOTS:
         QVERIFY(read("disks.html").contains("still attached"));
     }
 
+    void madeUpValuesStayOutOfTheManifests() {
+        write("till.yaml",
+              workload("till", {},
+                       "env: [{name: A, valueFrom: {secretKeyRef: {name: keys, key: pin}}}],"
+                       "envFrom: [{configMapRef: {name: hours}}],"));
+
+        QCOMPARE(run("--apply till.yaml --lose worker --to out.yaml").status, 0);
+        const QByteArray manifests = read("out.yaml");
+        QVERIFY(manifests.contains("kind: Deployment"));
+        QVERIFY(!manifests.contains("kind: Secret") && !manifests.contains("kind: ConfigMap"));
+    }
+
     void theMachinesOfAnotherClusterAreAssumed() {
         write("own.yaml",
               workload("eye", {}, "resources: {limits: {example.com/gpu: 1}},",
