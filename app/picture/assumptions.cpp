@@ -1,5 +1,6 @@
 #include "app/picture/assumptions.h"
 
+#include "api/codec/parts.h"
 #include "api/view/cluster_view.h"
 #include "api/view/manifests.h"
 #include "api/view/references.h"
@@ -98,7 +99,8 @@ base::Json& addStandIn(const api::ObjectId& id, const std::set<std::string>& key
     return objects.emplace(objects.begin())->json = std::move(json);
 }
 
-// Such claims then get the default class, unless a volume of that class is written for them.
+// Lets claims of the class "standard" take the default class. They keep theirs if the manifests
+// have a volume of that class.
 void dropStandardClass(std::vector<manifest::ManifestObject>& objects) {
     const auto isStandardVolume = [](const manifest::ManifestObject& object) {
         return api::idOf(object.json).kind == "PersistentVolume" &&
@@ -122,8 +124,9 @@ void addAttachableDisks(std::vector<manifest::ManifestObject>& objects) {
     const auto decidesItself = [](const manifest::ManifestObject& object) {
         const api::ObjectId id = api::idOf(object.json);
         const base::Json& notes = api::Located{object.json}.at("metadata.annotations").value;
-        return object.isExample || (id.kind == "StorageClass" &&
-                                    (id.name == "standard" || notes.contains(defaultClassNote)));
+        const bool isDefault = api::codec::at(notes, defaultClassNote) == "true";
+        return object.isExample ||
+               (id.kind == "StorageClass" && (id.name == "standard" || isDefault));
     };
     const auto hasClaim = [](const manifest::ManifestObject& object) {
         return api::idOf(object.json).kind == "PersistentVolumeClaim" ||

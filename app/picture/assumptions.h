@@ -9,7 +9,7 @@ namespace maqueta::app {
 // Adds empty Secrets, ConfigMaps, claims and storage classes in place of those that pods would wait
 // for. It changes none of the given objects.
 void addStandIns(std::vector<manifest::ManifestObject>& objects);
-// Their authors build them on the cluster's own machine.
+// People build such images on the cluster's own machine, so no registry has them.
 std::set<std::string> neverPulledImagesOf(const std::vector<manifest::ManifestObject>& objects);
 
 // Adds the stand-ins to HeadlessPlan::toDraw, and lets pods run that ask for disks or machines

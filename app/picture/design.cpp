@@ -89,15 +89,12 @@ std::vector<cluster::MachineSpec> workersFor(const cluster::Picture& picture) {
     return specs;
 }
 
-bool isWorkload(const manifest::ManifestObject& object) {
-    return api::info(api::kindOf(object.json)).hasPods();
-}
-
 // Returns the only namespace that has workloads beside the default one.
 std::optional<std::string> namespaceMeant(const std::vector<manifest::ManifestObject>& objects) {
     std::set<std::string> names;
     for (const manifest::ManifestObject& object : objects)
-        if (isWorkload(object)) names.insert(api::idOf(object.json).ns);
+        if (const ObjectId id = api::idOf(object.json); api::info(id.kind).hasPods())
+            names.insert(id.ns);
     if (names.erase("default") == 0 || names.size() != 1) return {};
     return *names.begin();
 }
@@ -110,7 +107,7 @@ std::set<ObjectId> lackingOf(const std::vector<manifest::ManifestObject>& object
     for (const manifest::ManifestObject& object : objects) {
         const ObjectId& id = *present.insert(api::idOf(object.json)).first;
         if (!id.ns.empty()) needed.insert({.kind = "Namespace", .name = id.ns});
-        if (!isWorkload(object)) continue;
+        if (!api::info(id.kind).hasPods()) continue;
 
         needed.insert({"ServiceAccount", id.ns, accountOf(object.json)});
         const std::string priority = api::templateOf(object.json).text("spec.priorityClassName");

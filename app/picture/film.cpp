@@ -132,6 +132,12 @@ views::Caption openingOf(const FilmOptions& film, const views::Frame& frame) {
                     : ExportText::tr("It runs on %1 workers of a simulated cluster.").arg(workers)};
 }
 
+// The figure knows nothing of a workload that it draws without state.
+QString wellBeingOf(const diagram::Board& figure) {
+    return figure.stateless.empty() ? ExportText::tr("All pods are up.")
+                                    : ExportText::tr("The workloads that ran before are up.");
+}
+
 // Below a step it says what that means for the application, in place of why Kubernetes does it.
 class ApplicationCaptions {
 public:
@@ -151,15 +157,14 @@ public:
             last_.beat += earlierSteps_;
 
         const std::optional<base::Sentence> harm = diagram::harmIn(figure, *frame.picture);
-        const QString state =
-            harm ? views::sentenceText(*harm) : ExportText::tr("All pods are up.");
+        const QString state = harm ? views::sentenceText(*harm) : wellBeingOf(figure);
         if (!isConcluded(frame) || (harm && last_.outcome == story::Outcome::Met))
             last_.rest = state;
 
-        // The conclusion of a machine's return is about that machine.
+        // The story's own conclusion is about the machine that has returned, not the application.
         const bool hasReturned = film_.laterAction > sim::Time() && isLastConclusion(frame, film_);
         if (hasReturned && !harm)
-            last_ = {.bold = ExportText::tr("The application has recovered."),
+            last_ = {.bold = ExportText::tr("The lost pods are back."),
                      .rest = state,
                      .outcome = story::Outcome::Met};
         return last_;

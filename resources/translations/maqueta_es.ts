@@ -4886,8 +4886,12 @@
         <translation>Todos los pods están en pie.</translation>
     </message>
     <message>
-        <source>The application has recovered.</source>
-        <translation>La aplicación se ha recuperado.</translation>
+        <source>The workloads that ran before are up.</source>
+        <translation>Las cargas de trabajo que funcionaban están en pie.</translation>
+    </message>
+    <message>
+        <source>The lost pods are back.</source>
+        <translation>Los pods perdidos han vuelto.</translation>
     </message>
 </context>
 <context>
