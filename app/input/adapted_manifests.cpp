@@ -1,6 +1,7 @@
 #include "app/input/adapted_manifests.h"
 
 #include "api/view/manifests.h"
+#include "application/figure/tiers.h"
 #include "application/figure/workload_names.h"
 #include "application/graph_maker.h"
 #include "base/bytes/base64.h"
@@ -209,11 +210,8 @@ std::set<std::string> imageNamesIn(std::vector<manifest::ManifestObject> objects
     base::Warnings unheard;
     adaptForDrawing(objects, unheard); // The containers of a removed version are not known.
     for (const manifest::ManifestObject& object : objects)
-        for (const api::Located& container : api::containersOf(object.json)) {
-            const std::string image = container.text("image");
-            names.emplace(
-                base::cut(std::string_view(image).substr(image.rfind('/') + 1), ':').first);
-        }
+        for (const api::Located& container : api::containersOf(object.json))
+            names.insert(application::imageNameOf(container.text("image")));
     std::erase_if(names, application::isBaseImage);
     return names;
 }

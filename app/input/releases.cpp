@@ -5,6 +5,7 @@
 #include "app/input/links.h"
 #include "app/input/side_folders.h"
 #include "app/platform/files.h"
+#include "application/figure/tiers.h"
 #include "base/strings.h"
 #include "manifest/read_file.h"
 #include "yaml/yaml.h"
@@ -33,12 +34,10 @@ base::Json valuesIn(const fs::path& file) {
     return read && read->size() == 1 ? read->front().json : base::Json();
 }
 
-// Without its registry and its tag.
 std::string programIn(const base::Json& values) {
     for (const char* path : {"image.repository", "image.name", "image", "deployment.image"})
         if (const std::string image = api::Located{values}.text(path); !image.empty())
-            return std::string(
-                base::cut(std::string_view(image).substr(image.rfind('/') + 1), ':').first);
+            return application::imageNameOf(image);
     return {};
 }
 
@@ -91,6 +90,7 @@ std::map<fs::path, std::vector<Release>> releasesOf(const std::vector<fs::path>&
         const std::string program = programIn(values), name = releaseNameOf(file);
         if (program.empty() || name.empty()) continue;
 
+        // A file in a chart's folder belongs to that chart, whatever its keys are.
         const auto fitTo = [&](const auto& chart) {
             const bool isInside = *file.lexically_relative(chart.first).begin() != "..";
             return isInside ? 2 : fitOf(values, chart.second);

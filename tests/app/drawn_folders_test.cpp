@@ -166,6 +166,15 @@ private Q_SLOTS:
         QCOMPARE(callsIn("maps.json"), "web>release-name-redis?");
     }
 
+    void aMissingProgramIsNotTakenForOneWithItsEnding() {
+        write("rent.yaml",
+              workload("release-name-api") +
+                  workload("release-name-web", {}, variable("PAY_URL", "http://payment-api")));
+
+        draw("--apply rent.yaml --no-state --to rent.json");
+        QVERIFY(callsIn("rent.json").isEmpty() && read("rent.json").contains("payment-api"));
+    }
+
     void aChartJoinsTheNamespaceOfTheRest() {
         if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
         writeChart("mill/door", ingress("{{ .Release.Namespace }}", "web"));

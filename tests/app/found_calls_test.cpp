@@ -26,17 +26,6 @@ private Q_SLOTS:
         QCOMPARE(callsIn("names.json"), "updater>quiz-service");
     }
 
-    void composeAddsNoStoreThatTheManifestsGiveOnlyToOthers() {
-        writeIn("ward/k8s/all.yaml",
-                workload("beds", {}, variable("DB_URL", "mongodb://files:80")) + workload("pager") +
-                    workload("files", "mongo:8"));
-        writeIn("ward/compose.yaml",
-                "services:\n  pager:\n    build: pager\n    depends_on:\n      - files\n");
-
-        draw("--apply ward --no-state --to ward.json");
-        QCOMPARE(callsIn("ward.json"), "beds>files");
-    }
-
     void ownNamesLinksAndServedFilesAreNoCalls() {
         writeIn("tale/k8s/all.yaml", workload("threads") + workload("heroes") + workload("config") +
                                          workload("grafana", "grafana/grafana-oss:12"));
@@ -46,27 +35,6 @@ private Q_SLOTS:
 
         draw("--apply tale --no-state --to tale.json");
         QCOMPARE(callsIn("tale.json"), "");
-    }
-
-    void aMissingServiceIsNoSecondStoreOutside() {
-        const QByteArray secret = "envFrom: [{secretRef: {name: keys}}],";
-        writeIn("talk/k8s/all.yaml",
-                workload("rooms", {}, variable("CACHE", "redis://redis-master:6379")) +
-                    workload("files", {}, secret));
-        writeIn("talk/files/main.py", "cache = os.environ['REDIS_URL']\n");
-
-        draw("--apply talk --no-state --to talk.json");
-        QVERIFY(!read("talk.json").contains("REDIS_URL"));
-    }
-
-    void theClientOfAQueueNeedsSettingsThatAreMissing() {
-        writeIn("roads/k8s/all.yaml",
-                workload("ingest", {}, "envFrom: [{secretRef: {name: keys}}],") + workload("maps"));
-        writeIn("roads/ingest/requirements.txt", "aiokafka\n");
-        writeIn("roads/maps/requirements.txt", "aiokafka\n");
-
-        draw("--apply roads --no-state --to roads.json");
-        QCOMPARE(callsIn("roads.json"), "ingest>kafka?@ingest/requirements.txt:1");
     }
 
     void theFieldsOfARouterAreNoCallers() {
@@ -86,16 +54,6 @@ private Q_SLOTS:
 
         draw("--apply depot --no-state --to depot.json");
         QCOMPARE(callsIn("depot.json"), "orders>stock?@orders/.env.example:1");
-    }
-
-    void aHostThatIsLeftBlankIsAStoreOutside() {
-        const QByteArray all = "envFrom: [{configMapRef: {name: all}}],";
-        writeIn("fleet/k8s/all.yaml", workload("orders", {}, all) + workload("maps", {}, all) +
-                                          settings("ORDER_DB_HOST: CHANGE_ME"));
-        writeIn("fleet/orders/db.ts", "connect(process.env.ORDER_DB_HOST)\n");
-
-        draw("--apply fleet --no-state --to fleet.json");
-        QCOMPARE(callsIn("fleet.json"), "orders>ORDER_DB_HOST?@orders/db.ts:1");
     }
 
     void whatAServiceOfComposeWaitsForIsNoHeading() {

@@ -28,6 +28,14 @@ private Q_SLOTS:
         write("open.yaml", all);
         draw("--apply open.yaml --no-state --to open.svg");
         QCOMPARE(read("open.svg").count("NodePort"), 1);
+
+        // With a second Service for each, most Services are no NodePorts.
+        for (const QByteArray& name : five_)
+            all += "---\n{apiVersion: v1, kind: Service, metadata: {name: " + name +
+                   "-all}, spec: {selector: {app: " + name + "}, ports: [{port: 80}]}}\n";
+        write("open.yaml", all);
+        draw("--apply open.yaml --no-state --to open.svg");
+        QVERIFY(!read("open.svg").contains("Most Services"));
     }
 
     void theUsualAutoscalerIsSaidOnce() {
@@ -117,11 +125,11 @@ private Q_SLOTS:
     }
 
     void aHashIsNoUsualTag() {
-        for (const QByteArray tag : {"a331890", "v3.1"}) {
+        for (const QByteArray tag : {"a331890", "v3.1", "20270110"}) {
             write("tags.yaml", workload("ant", "ant:" + tag) + workload("bee", "bee:" + tag));
 
             draw("--apply tags.yaml --no-state --to tags.svg");
-            QCOMPARE(read("tags.svg").contains("tag is " + tag), tag == "v3.1");
+            QCOMPARE(read("tags.svg").contains("tag is " + tag), tag != "a331890");
         }
     }
 
@@ -150,6 +158,30 @@ private Q_SLOTS:
         QCOMPARE(callsIn("mill.json"), "gateway>grain?@src/Mill.ApiGateway/main.py:1 "
                                        "wheel>grain?@apps/first/main.py:1 "
                                        "sacks>grain?@apps/second/main.py:1");
+    }
+
+    void aFolderWithTheManifestsOfTwoProgramsIsOfNeither() {
+        const auto pod = [](const QByteArray& name) {
+            return "---\napiVersion: v1\nkind: Pod\nmetadata:\n  name: " + name +
+                   "\nspec:\n  containers: [{name: c, image: example/" + name + "}]\n";
+        };
+        writeIn("pond/k8s/all.yaml", workload("water"));
+        writeIn("pond/both/k8s/own.yaml", pod("ducks") + pod("frogs"));
+        writeIn("pond/both/main.py", "get('http://water:80')\n");
+
+        QCOMPARE(draw("--apply pond --no-state --to pond.json").status, 0);
+        QCOMPARE(callsIn("pond.json"), "");
+    }
+
+    void aProgramBehindOneGatewayMayCallAnother() {
+        writeIn("mart/k8s/all.yaml",
+                workload("api-gateway") + workload("orders") + workload("payment-gateway"));
+        writeIn("mart/api-gateway/routes.js", "to('http://orders:80')\n");
+        writeIn("mart/orders/pay.js", "post('http://payment-gateway:80')\n");
+
+        draw("--apply mart --no-state --to mart.json");
+        QCOMPARE(callsIn("mart.json"), "api-gateway>orders?@api-gateway/routes.js:1 "
+                                       "orders>payment-gateway?@orders/pay.js:1");
     }
 
     void aVariableInTheCodeNamesItsService() {

@@ -23,7 +23,7 @@ public:
 
     // `path` has slashes, and begins with the name of the folder that is searched.
     void read(const std::string& path, std::string_view text);
-    // YAML files may tell whose the others are, so they come here before any comes to read().
+    // Pass every YAML file here before the first call of read(). They tell who owns a folder.
     void readFirst(const std::string& path, std::string_view yaml) { folders_.read(path, yaml); }
     // Returns each call once, except calls that the graph already has without guessing.
     std::vector<FoundCall> finds() const;

@@ -36,7 +36,7 @@ bool looksLikeTest(const Node& node) {
            });
 }
 
-// They try the application out, and are no part of it.
+// Jobs and Pods that test an application are no part of it.
 void hideTests(Graph& graph, const SideFile& side) {
     const auto isTest = [&](const Node& node) {
         return looksLikeTest(node) && !isKept(node.id, side);
@@ -108,8 +108,8 @@ public:
     }
 
 private:
-    // "release-name-redis" is "redis" or "shop-redis" once the chart is installed. One that is not
-    // fetched may also bring "shop-redis-master".
+    // Once its chart is installed, "release-name-web" may be "web", and a store may be
+    // "shop-redis". A chart that is not fetched may also bring "shop-redis-master".
     ObjectId serviceOfReleaseCalled(const ObjectId& asked) const {
         const auto serviceCalled = [&](std::string_view name) {
             return graph_.find({"Service", asked.ns, "release-name-" + std::string(name)});
@@ -117,7 +117,8 @@ private:
 
         for (std::string_view rest = asked.name; !rest.empty();
              rest = base::cut(rest, '-').second) {
-            if (const Node* same = serviceCalled(rest)) return same->id;
+            const bool mayHavePrefix = rest == asked.name || !productIn(rest).empty();
+            if (const Node* same = serviceCalled(rest); same && mayHavePrefix) return same->id;
 
             const Node* chart = serviceCalled(base::cut(rest, '-').first);
             if (chart && chart->labels.contains(missingChartLabel)) return chart->id;

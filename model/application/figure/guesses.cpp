@@ -377,8 +377,8 @@ void dropGuessesOfSharers(Graph& graph, const std::set<ObjectId>& stores) {
     });
 }
 
-// Programs call no Prometheus, which calls them, and leave ZooKeeper to Kafka. A registry calls
-// only its like.
+// No program calls Prometheus. Only Kafka calls its ZooKeeper. A registry calls only other
+// registries.
 void dropGuessesAgainstRoles(Graph& graph) {
     std::map<ObjectId, const Node*> behind;
     bool hasKafka = false;
@@ -438,15 +438,18 @@ void dropUnlikelyFinds(Graph graph, std::vector<FoundCall>& finds) {
     for (const Edge& edge : graph.edges)
         if (!edge.sharedKey.empty()) givenKeys.emplace(edge.from, edge.sharedKey);
 
+    std::set<std::pair<ObjectId, ObjectId>> ofGateways;
+    for (const FoundCall& find : finds)
+        if (isGateway(find.from.name)) ofGateways.emplace(find.from, find.to);
+
     CallGuesser guesser(graph);
     std::erase_if(finds, [&](const FoundCall& find) {
         const Node *from = graph.find(find.from), *to = graph.find(find.to);
         if (!from || !to) return false;
         if (isRegistry(*from) && !isRegistry(*to) && !isKnownStore(*to) && !isMonitor(*to))
             return true;
-        // Such a program has the gateway's address for its links.
-        if (isGateway(find.to.name) && !runsInBrowser(*from) && reached.contains(find.from))
-            return true;
+        // A program that a gateway calls has the gateway's address for its links.
+        if (ofGateways.contains({find.to, find.from}) && !runsInBrowser(*from)) return true;
         if (runsInBrowser(*from) && !isKnownStore(*to))
             return reached.contains(find.to) && !configuresProxy(find.file) &&
                    !givenKeys.contains({find.from, find.key});

@@ -132,16 +132,17 @@ std::vector<RouterLine> linesOfTraefik(const Node& route) {
 std::vector<RouterLine> linesOfIstio(const Node& route) {
     std::vector<RouterLine> lines;
     for (const Located& rule : Located{*route.manifest}.all("spec.http")) {
-        std::vector<Located> paths = rule.all("match.uri.prefix");
-        for (const Located& exact : rule.all("match.uri.exact")) paths.push_back(exact);
-        if (paths.empty()) paths.push_back(rule.at("match.uri.prefix"));
+        std::vector<std::string> paths;
+        for (const char* field : {"match.uri.prefix", "match.uri.exact"})
+            for (const Located& path : rule.all(field)) paths.push_back(path.text());
+        if (paths.empty()) paths.emplace_back();
 
         for (const Located& destination : rule.all("route.destination")) {
             const std::string host = destination.text("host");
             const std::vector<std::string_view> labels = base::split(host, '.');
-            for (const Located& path : paths)
+            for (const std::string& path : paths)
                 lines.push_back(
-                    {.path = path.text(),
+                    {.path = path,
                      .ns = labels.size() > 1 ? std::string(labels[1]) : route.id.ns,
                      .service = std::string(base::cut(host, '.').first),
                      .port = finding::portNumberOf(destination.at("port.number").value.dump())});

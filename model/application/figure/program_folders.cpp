@@ -34,30 +34,37 @@ std::string folderAroundManifest(const std::string& path) {
     return base::joined(folders, "/");
 }
 
+bool isBelowTop(std::string_view folder) {
+    return folder.contains('/');
+}
+
 } // namespace
 
 void ProgramFolders::read(const std::string& path, std::string_view yaml) {
-    if (yaml.contains("apiVersion:") && yaml.contains("containers:")) {
-        const std::size_t metadata = yaml.rfind("\nmetadata:", yaml.find("containers:"));
-        const std::string_view own = yaml.substr(std::min(metadata, yaml.size()));
-        return add(folderAroundManifest(path), names_.named(valueAfter(own, "  name:")));
-    }
-    if (!isComposeFile(yaml)) return;
+    const std::string around = folderAroundManifest(path);
+    const bool hasWorkloads = yaml.contains("containers") && isBelowTop(around);
+    if (!hasWorkloads && !isComposeFile(yaml)) return;
 
     base::Warnings unheard;
     const auto documents = manifest::parseYaml(yaml, path, manifest::YamlRoot::Map, &unheard);
-    if (!documents || documents->empty()) return;
+    if (!documents) return;
 
-    const base::Json& services = api::Located{documents->front().json}.at("services").value;
-    for (const auto& service : services.items())
-        if (services.is_object() && service.value().contains("build"))
-            add(folderBuiltBy({service.value()}, path), names_.named(service.key()));
+    for (const manifest::YamlDocument& document : *documents) {
+        const api::Located top{document.json};
+        const ObjectId program = names_.named(top.text("metadata.name"));
+        if (!api::containersOf(document.json).empty() && !program.empty()) add(around, program);
+
+        const base::Json& services = top.at("services").value;
+        for (const auto& service : services.items())
+            if (services.is_object() && service.value().contains("build"))
+                add(folderBuiltBy({service.value()}, path), names_.named(service.key()));
+    }
 }
 
-// A program that is no workload counts too: its folder is then not that of one alone.
+// `workload` is empty for a service of Compose that the manifests lack. Its folder then has no
+// single owner.
 void ProgramFolders::add(const std::string& folder, const ObjectId& workload) {
-    const bool isBelowTop = folder.contains('/');
-    if (isBelowTop) workloads_[folder].insert(workload);
+    if (isBelowTop(folder)) workloads_[folder].insert(workload);
 }
 
 ObjectId ProgramFolders::ownerOf(std::string_view path) const {

@@ -95,7 +95,7 @@ Role roleOfWorkload(const Workload& workload) {
     if (roleBy(&RoleRow::images, lastWord) == Role::Monitor) return Role::Monitor;
     if (const auto role = roleBy(&RoleRow::schemes, workload.schemes)) return *role;
 
-    // So they do with a store, as in "rabbitmq-mqtt". Its other ports then count too.
+    // An image such as "rabbitmq-mqtt" is a store if any of its ports is that of one.
     if (!productIn(images.front()).empty())
         for (const std::int32_t port : workload.ports) ports.push_back(std::to_string(port));
     return roleBy(&RoleRow::ports, ports).value_or(Role::Workload);
@@ -159,9 +159,13 @@ std::string_view productOf(const Node& store) {
     return product.empty() ? productIn(store.id.name) : product;
 }
 
+std::string imageNameOf(std::string_view image) {
+    const std::string_view name = image.substr(image.rfind('/') + 1);
+    return std::string(name.substr(0, name.find_first_of(":@")));
+}
+
 std::string imageNameOf(const Workload& workload) {
-    const std::string name = workload.mainImage.substr(workload.mainImage.rfind('/') + 1);
-    return name.substr(0, name.find_first_of(":@"));
+    return imageNameOf(workload.mainImage);
 }
 
 bool isKnownStore(const Node& node) {

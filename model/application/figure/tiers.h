@@ -31,6 +31,7 @@ bool isDatabase(std::string_view product); // A cache or a queue is none.
 std::string_view productOf(const Node& store);
 
 // Returns the image without registry, tag and digest.
+std::string imageNameOf(std::string_view image);
 std::string imageNameOf(const Workload& workload);
 
 } // namespace maqueta::application

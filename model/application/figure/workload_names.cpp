@@ -87,7 +87,7 @@ WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {
         workloads.push_back(&node);
         add(node.id.name, node.id);
         if (node.id.name.contains("nginx")) add("nginx", node.id, 2);
-        if (node.id.name.contains("gateway"))
+        if (base::isListed(stemOfName(node.id.name), "apigateway gateway"))
             for (const char* name : {"gateway", "api-gateway"}) add(name, node.id, 2);
         for (const std::string_view word : base::wordsOf(node.id.name, "-"))
             if (word == "be" || word == "fe")

@@ -164,8 +164,8 @@ std::string usualTagOf(const Workloads& workloads) {
         workloads, [&](const FigurePart* part) { return tagOf(*part) != tag; });
 
     // The hash of a commit tells a reader nothing.
-    const bool isHash =
-        tag.size() >= shortestHash && tag.find_first_not_of("0123456789abcdef") == tag.npos;
+    const bool isHash = tag.size() >= shortestHash && std::ranges::any_of(tag, base::isLower) &&
+                        tag.find_first_not_of("0123456789abcdef") == tag.npos;
     const bool isVersion =
         std::ranges::any_of(tag, base::isDigit) && tag.size() <= longestVersion && !isHash;
     return isVersion && 5 * others <= std::ssize(workloads) ? tag : std::string();
@@ -247,10 +247,15 @@ void sayUsualPortOnce(const Survey& survey, FigureParts& figure) {
 // Some applications open nearly every Service, for their developers.
 void sayUsualTypeOnce(const Survey& survey, FigureParts& figure, const Workloads& workloads) {
     constexpr std::ptrdiff_t leastParts = 5;
+    const auto services =
+        std::ranges::count_if(survey.graph().nodes, [](const application::Node& node) {
+            return node.as<application::Service>() != nullptr;
+        });
+
     for (const std::string type : {"NodePort", "LoadBalancer"}) {
         const auto count = std::ranges::count_if(
             workloads, [&](const FigurePart* part) { return base::isAmong(type, part->facts); });
-        if (count < leastParts || 2 * count <= std::ssize(workloads)) continue;
+        if (count < leastParts || 2 * count <= services) continue;
 
         for (FigurePart* part : workloads) std::erase(part->facts, type);
         addUsual(
