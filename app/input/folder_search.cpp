@@ -77,7 +77,7 @@ FolderFinds searchForCalls(const fs::path& folder, const application::Graph& gra
     readEach(false, &application::CallSearch::read);
 
     found.calls = search.finds();
-    found.decidedKeys = search.decidedKeys();
+    found.denials = search.denials();
     found.isWhole = found.isWhole && bytes <= mostSearchedBytes &&
                     found.calls.size() < application::CallSearch::mostFinds;
     return found;

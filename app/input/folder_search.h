@@ -10,9 +10,9 @@ namespace maqueta::app {
 
 struct FolderFinds {
     std::vector<application::FoundCall> calls;
-    std::vector<application::FoundCall> decidedKeys = {}; // See SharedKeys.
-    std::size_t files = 0;                                // That were read.
-    bool isWhole = true;                                  // It has met no limit.
+    std::vector<application::FoundCall> denials = {}; // See CallSearch::denials().
+    std::size_t files = 0;                            // That were read.
+    bool isWhole = true;                              // It has met no limit.
 };
 
 // Follows no link, and passes over documentation, tests, libraries and what a build has made.

@@ -17,6 +17,7 @@
 #include "app/platform/files.h"
 #include "app/platform/paths.h"
 #include "application/figure/found_calls.h"
+#include "application/figure/other_kinds.h"
 #include "base/bytes/encoding.h"
 #include "base/strings.h"
 #include "base/utf8.h"
@@ -207,19 +208,23 @@ void giveNamespace(Objects& objects, const InputOptions& options, ManifestInput&
 
 void searchFolders(const std::vector<fs::path>& paths, const Objects& objects,
                    const std::stop_token& stop, ManifestInput& input) {
-    std::shared_ptr<const application::Graph> graph;
+    std::optional<application::Graph> graph;
     for (const fs::path& path : paths) {
         if (std::error_code ignored; !fs::is_directory(path, ignored)) continue;
 
-        if (!graph) graph = graphOfObjects(objects);
+        if (!graph) {
+            graph = *graphOfObjects(objects);
+            application::addOtherKinds(*graph, false); // An operator may run a store.
+            application::resolveByOperators(*graph);
+        }
 
         const FolderFinds found = searchForCalls(platform::realPath(path), *graph, stop);
         for (application::FoundCall call : found.calls) {
             call.file.erase(0, call.file.find('/') + 1); // Without the folder's own name.
             if (!call.from.empty()) input.foundCalls.push_back(application::toJson(call));
         }
-        for (const application::FoundCall& key : found.decidedKeys)
-            input.foundCalls.push_back(application::toJson(key));
+        for (const application::FoundCall& denial : found.denials)
+            input.foundCalls.push_back(application::toJson(denial));
         if (!found.isWhole)
             base::warn(
                 input.warnings,
@@ -249,10 +254,8 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
         const auto read = [&](const fs::path& part, const Release& release) {
             InputOptions within = options;
             within.root = path.string();
-            if (!release.values.empty()) {
-                within.release = release.name;
-                within.values = {release.values.string()};
-            }
+            if (!release.name.empty()) within.release = release.name;
+            if (!release.values.empty()) within.values = {release.values.string()};
 
             // What a folder that nobody has named fails with, becomes a warning.
             const platform::HearErrors deaf = [](const std::string&) {};

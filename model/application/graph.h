@@ -213,6 +213,7 @@ struct FoundCall {
     Outside outside = Outside::No;
     bool guessed = true;
     std::int32_t port = 0; // 0 unless the address has one of the Service's ports.
+    bool isUnread = false; // The caller has the address and never uses it, so the call goes.
 };
 
 struct Remedy {

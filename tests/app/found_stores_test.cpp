@@ -117,6 +117,86 @@ private Q_SLOTS:
         }
     }
 
+    void composeHasItsOwnNamesForTheStores() {
+        writeIn("dam/k8s/all.yaml", workload("gates") + workload("pumps") +
+                                        workload("levels", "postgres:18") +
+                                        workload("quick", "redis:8"));
+        writeIn("dam/compose.yaml", "services:\n  gates:\n    build: .\n    depends_on:\n"
+                                    "      - main\n  main:\n    image: postgres\n"
+                                    "  memo:\n    image: redis\n");
+        writeIn("dam/env/sample-pumps.env", "CACHE_HOST=memo\n");
+
+        draw("--apply dam --no-state --to dam.json");
+        QCOMPARE(callsIn("dam.json"),
+                 "gates>levels?@compose.yaml:5 pumps>quick?@env/sample-pumps.env:1");
+    }
+
+    void aProgramHasTheDatabaseOfAProjectThatItLists() {
+        writeIn("clinic/k8s/all.yaml", workload("clinic-api") + workload("clinic-consults") +
+                                           workload("cards", "postgres:18"));
+        writeIn("clinic/Clinic/Clinic.Data/Clinic.Data.csproj", "<Package Include=\"Npgsql\"/>\n");
+        writeIn("clinic/Clinic/Clinic.Consults/Clinic.Consults.csproj",
+                "<Project Include=\"..\\Clinic.Data\\Clinic.Data.csproj\"/>\n");
+
+        draw("--apply clinic --no-state --to clinic.json");
+        QVERIFY(callsIn("clinic.json").contains("clinic-consults>cards?@Clinic/Clinic.Data/"));
+    }
+
+    void workloadsOfOneImageShareAStoreOutside() {
+        writeIn("orbit/k8s/all.yaml",
+                workload("api", "example/orbit") + workload("relay", "example/orbit"));
+        writeIn("orbit/api/requirements.txt", "asyncpg\n");
+
+        draw("--apply orbit --no-state --to orbit.json");
+        QCOMPARE(callsIn("orbit.json"), "api>postgres?@api/requirements.txt:1 "
+                                        "relay>postgres?@api/requirements.txt:1");
+    }
+
+    void aClientLeadsToTheStoreOfAnOperator() {
+        writeIn("hive/k8s/all.yaml",
+                workload("bees") + "---\n{apiVersion: rabbitmq.com/v1beta1, kind: RabbitmqCluster, "
+                                   "metadata: {name: comb}, spec: {replicas: 3}}");
+        writeIn("hive/bees/requirements.txt", "pika\n");
+
+        draw("--apply hive --no-state --to hive.json");
+        QCOMPARE(callsIn("hive.json"), "bees>comb?@bees/requirements.txt:1");
+    }
+
+    void aClientLeadsToTheStoreThatOthersMiss() {
+        writeIn("film/k8s/all.yaml",
+                workload("cuts", {}, variable("BROKER", "kafka-main:9092")) +
+                    workload("subs", {}, "envFrom: [{secretRef: {name: keys}}],"));
+        writeIn("film/subs/requirements.txt", "aiokafka\n");
+
+        draw("--apply film --no-state --to film.mmd");
+        QCOMPARE(read("film.mmd").count("kafka"), 1);
+        QCOMPARE(read("film.mmd").count(":9092"), 2);
+    }
+
+    void aStoreOutsideIsKnownByItsKey_data() {
+        QTest::addColumn<QByteArray>("key");
+        QTest::addColumn<QByteArray>("value");
+        QTest::addColumn<QString>("box");
+        const auto row = [](const char* key, const char* value, const char* box) {
+            QTest::newRow(key) << QByteArray(key) << QByteArray(value) << QString(box);
+        };
+
+        row("ASPNETCORE_ConnectionStrings__Main",
+            "Server=tcp:a.example.net,1433;User=b.c;Password=d.e", "a.example.net");
+        row("S3_ENDPOINT", "https://1f.files.example.com", "1f.files.example.com");
+        row("BILLS_SQL_ADDR", "$SERVER", "BILLS_SQL_ADDR");
+        row("KAFKA_BROKER", "host.docker.internal:9094", "KAFKA_BROKER");
+    }
+    void aStoreOutsideIsKnownByItsKey() {
+        QFETCH(QByteArray, key);
+        QFETCH(QByteArray, value);
+        QFETCH(QString, box);
+        write("one.yaml", workload("web", {}, variable(key, value)));
+
+        draw("--apply one.yaml --no-state --to one.json");
+        QCOMPARE(callsIn("one.json").remove('?'), "web>" + box);
+    }
+
     void pagesGetNoStoreFromCopiedSettings() {
         writeIn("class/k8s/all.yaml", workload("frontend") + workload("marks"));
         for (const QString program : {"frontend", "marks"})

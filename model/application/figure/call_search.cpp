@@ -64,9 +64,25 @@ void CallSearch::noteSelected(const Edge& edge) {
         if (port.nodePort != 0) nodePorts_[port.nodePort] = edge.to;
 }
 
+// The release "shop" of a chart has "shop-web", which is rendered as "release-name-web".
+std::string CallSearch::withoutRelease(std::string name) const {
+    if (services_.contains(name) || !name.contains('-') || !names_.named(name).empty()) return name;
+
+    for (std::string_view rest = base::cut(name, '-').second; !rest.empty();
+         rest = base::cut(rest, '-').second) {
+        if (rest.contains('-') && services_.contains(rest)) return std::string(rest);
+
+        std::string rendered = "release-name-" + std::string(rest);
+        if (services_.contains(rendered) && !base::isListed(rest, "api server service"))
+            return rendered;
+    }
+    return name;
+}
+
 ObjectId CallSearch::serviceAt(std::string_view host, const ObjectId& caller) const {
     const auto [written, domain] = base::cut(host, '.');
-    const std::string name = base::replaced(std::string(written), "_", "-"); // As Compose has it.
+    const std::string name =
+        withoutRelease(base::replaced(written, "_", "-")); // As Compose has it.
     ObjectId found;
     for (auto [at, end] = services_.equal_range(name); at != end; ++at) {
         const ObjectId& service = at->second;
@@ -91,9 +107,8 @@ ObjectId CallSearch::ownerOf(const std::string& path, std::string_view text) con
     if (const std::vector<std::string_view> names = base::split(path, '/'); holdsChartValues(path))
         return names.size() > 2 ? names_.named(names[names.size() - 2]) : ObjectId();
 
-    ObjectId owner = names_.ownerOf(path);
-    if (owner.empty() && (isProgramCode(path) || listsLibraries(path)))
-        owner = folders_.ownerOf(path);
+    const bool isBuiltIn = isProgramCode(path) || listsLibraries(path) || configuresProxy(path);
+    const ObjectId owner = isBuiltIn ? folders_.ownerOf(path) : names_.ownerOf(path);
     return owner.name.contains("config") && mayBeServed(path) ? ObjectId() : owner;
 }
 
@@ -103,12 +118,18 @@ void CallSearch::read(const std::string& path, std::string_view text) {
 
     FoundCall find{ownerOf(path, text), {}, path};
     if (isProgramCode(path)) haveOwnCode_.insert(find.from);
-    if (find.from.empty() && isOfProgram) find.from = names_.onlyProgram();
+    if (find.from.empty() && isOfProgram && !path.contains("/helm/"))
+        find.from = names_.onlyProgram();
     if (given_.hasFile(find.from, path.substr(path.rfind('/') + 1))) return;
+
+    if (isManifest)
+        unread_.readManifest(text);
+    else if (isOfProgram || (!find.from.empty() && !isExampleOfVariables(path)))
+        unread_.readSource(find.from, text);
 
     if (listsLibraries(path)) readLibraries(text, find);
     if (isProgramCode(path) && find.from.empty()) shared_.readCommonCode(text, find);
-    if (!isManifest && !find.from.empty())
+    if (!isManifest && !find.from.empty() && !isShellScript(path))
         for (FoundCall& call : shared_.callsIn(text, find)) add(std::move(call));
 
     isManifest ? readCustomObjects(text, find) : readText(text, find);
@@ -136,8 +157,8 @@ void CallSearch::readVariables(std::string_view line, const FoundCall& find) {
         call.key = name;
         if (isProgramCode(find.file) && finding::namesServer(name))
             keysInCode_[find.from].insert(call.key);
-        if (namesStore(name) &&
-            (given_.takesWholeSecret(find.from) || given_.isLeftBlank(find.from, call.key)))
+        if (namesStore(name) && (given_.mayGetFromSecret(find.from, call.key) ||
+                                 given_.isLeftBlank(find.from, call.key)))
             readStoreVariable(call);
 
         call.to = targetOfVariable(call);
@@ -157,10 +178,10 @@ ObjectId CallSearch::targetOfVariable(const FoundCall& find) const {
             !service.empty())
             return service;
 
-    const bool isOfBuild = base::isListed(base::cut(key, '_').first, "NEXT REACT VITE VUE");
+    const bool isOfBuild = finding::isBuiltIntoPages(key);
     const bool saysService = key.contains("_SERVICE_") && isProgramCode(find.file);
     const bool mayBeGiven =
-        isOfBuild ? !callsAny(caller) : given_.takesWholeSecret(caller) || saysService;
+        isOfBuild ? !callsAny(caller) : given_.mayGetFromSecret(caller, key) || saysService;
     if (!mayBeGiven || !finding::namesServer(key) || finding::isForBrowsers(key) ||
         namesStore(key) || given_.valueOf(caller, key))
         return {};
@@ -195,6 +216,7 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
     std::size_t headingIndent = 0;
     std::optional<std::size_t> dependsOnIndent; // Within that list of a Compose file.
     bool isInOrigins = false;
+    std::string_view before;
     for (const std::string_view whole : base::split(text, '\n')) {
         const std::string_view line = base::trimmed(whole);
         ++find.line;
@@ -212,10 +234,25 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
         if (dependsOnIndent && !find.from.empty()) readDependency(line, find);
         if (line == "depends_on:") dependsOnIndent = indent;
 
-        if (hasOwner) readVariables(line, find);
+        if (hasOwner && !isShellScript(find.file)) readVariables(line, find);
         if (dependsOnIndent) shared_.noteInCompose(find.from);
-        readLine(line, find);
+        if (!hasOwner || !isUnusedDefault(line, before, find.from)) readLine(line, find);
+        before = line;
     }
+}
+
+// The code falls back on localhost where a variable is not set, which may stand a line above.
+bool CallSearch::isUnusedDefault(std::string_view line, std::string_view before,
+                                 const ObjectId& caller) const {
+    if (!line.contains("localhost")) return false;
+
+    std::vector<std::string_view> variables = variablesIn(line);
+    if (variables.empty() && !before.empty() && base::contains("?|(", before.back()))
+        variables = variablesIn(before);
+    return std::ranges::any_of(variables, [&](std::string_view name) {
+        const std::string* value = given_.valueOf(caller, std::string(name));
+        return value && finding::namesServer(name) && !value->contains("localhost");
+    });
 }
 
 // A developer's computer and a Compose file have other names for the same servers.
@@ -230,6 +267,22 @@ ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port, const 
     const ObjectId named = isLocal ? ObjectId() : names_.named(host);
     if (named.empty()) return listenerAt(port, isLocal, caller);
     return named.kind.ends_with("Job") ? ObjectId() : named;
+}
+
+// A browser reaches a workload at localhost through a node port, or a forwarded one.
+void CallSearch::readAddressesForBrowsers() {
+    constexpr std::string_view local = "//localhost";
+    for (const Node& node : graph_.nodes)
+        for (const auto& [key, value] : given_.valuesOf(node.id)) {
+            if (!value.contains(local) || !finding::isBuiltIntoPages(key)) continue;
+
+            const std::int32_t port = portAtStartOf(value.substr(value.find(local) + local.size()));
+            const std::set<ObjectId> servers =
+                nodePorts_.contains(port) ? std::set{nodePorts_.at(port)} : listeners_[port];
+            if (port != 0 && servers.size() == 1 &&
+                (runsInBrowser(node) || mayHavePages(node.id.name)))
+                add({.from = node.id, .to = *servers.begin(), .key = key, .isAddress = true});
+        }
 }
 
 // Returns the only workload that listens on the port, if the caller likely means it.
@@ -275,7 +328,8 @@ void CallSearch::readLine(std::string_view line, FoundCall find) {
         const std::string_view after = text.substr(end, reach);
         const bool mayBeHost = before.ends_with("://") || portAtStartOf(after) != 0 ||
                                namesFeignClient(before) ||
-                               services_.contains(base::cut(word, '.').first);
+                               services_.contains(base::cut(word, '.').first) ||
+                               !folders_.productOfService(word).empty();
         if (word.empty() || !mayBeHost) continue;
 
         find.key = line.find_first_of("=:") < begin ? keyOfLine(line) : std::string();
@@ -298,6 +352,11 @@ void CallSearch::readHost(std::string_view host, std::string_view before, std::s
     const bool isInManifests = !isLocalHost(host) && given_.valueOf(find.from, find.key);
     if (find.to.empty() && isAddress && !find.from.empty() && !meansItself && !isInManifests)
         find.to = workloadAt(host, portAtStartOf(after), find.from);
+
+    const std::string_view ofCompose = folders_.productOfService(host);
+    if (find.to.empty() && !ofCompose.empty() && !find.from.empty() && !isInManifests &&
+        (isAddress || isGivenAsHost(before, after)))
+        return readClient(ofCompose, false, std::move(find));
 
     const bool isDaprId =
         find.to.kind != "Service" && before.ends_with('"') && after.starts_with('"');
@@ -327,8 +386,14 @@ void CallSearch::add(FoundCall find) {
     const bool isOnlyLink =
         target && (isKnownStore(*target) ? isServedToBrowsers(find.file)
                                          : isDashboard(*target) && isProgramCode(find.file));
-    if (certainCalls_.contains({find.to, find.from}) || shared_.leadsElsewhere(find) || isOnlyLink)
-        return;
+    // Programs often reach one another through the gateway that routes to them.
+    const bool opposesKnownCall = certainCalls_.contains({find.to, find.from}) &&
+                                  !(isGateway(find.from.name) && find.isAddress);
+    if (opposesKnownCall || shared_.leadsElsewhere(find) || isOnlyLink) return;
+
+    // A store's other ports are for tools.
+    if (target && isKnownStore(*target) && outsideServerAt({}, find.port, {}) == Outside::No)
+        find.port = 0;
 
     // What a Job sets up says nothing of who else uses it.
     if (find.from.kind == "Job")
@@ -339,7 +404,12 @@ void CallSearch::add(FoundCall find) {
     const std::string caller = find.from.empty() ? '~' + find.file : find.from.text();
     const auto [known, isNew] = finds_.try_emplace({caller, find.to}, find);
     if (find.key.empty()) find.key = known->second.key;
-    if (find.isAddress && !known->second.isAddress) known->second = std::move(find);
+
+    // What the program's own files say is not doubted as an example is.
+    const auto weightOf = [](const FoundCall& each) {
+        return std::pair(!isExampleOfVariables(each.file), each.isAddress);
+    };
+    if (weightOf(find) > weightOf(known->second)) known->second = std::move(find);
 }
 
 // A worker often runs the image of a server, and uses the same stores. One with code of its own
@@ -384,14 +454,18 @@ void CallSearch::addCallsOfCommonCode(Finds& finds) const {
 bool CallSearch::isUnreadExample(const FoundCall& find) const {
     const auto keys = keysInCode_.find(find.from);
     const Node* target = graph_.find(find.to);
-    return find.file.contains("/.env") && find.key.contains('_') && target &&
+    return isExampleOfVariables(find.file) && find.key.contains('_') && target &&
            !isKnownStore(*target) && keys != keysInCode_.end() && !keys->second.contains(find.key);
 }
 
-std::vector<FoundCall> CallSearch::finds() const {
+std::vector<FoundCall> CallSearch::finds() {
+    readSharedLibraries();
+    readAddressesForBrowsers();
+
     Finds finds = finds_;
     std::erase_if(finds, [&](const auto& each) {
-        return shared_.isCopiedLibrary(each.second) || isUnreadExample(each.second);
+        const FoundCall& find = each.second;
+        return shared_.isCopiedLibrary(find) || isUnreadExample(find) || lacksClient(find);
     });
     addCallsOfTwins(finds);
     addCallsOfCommonCode(finds);
@@ -399,19 +473,13 @@ std::vector<FoundCall> CallSearch::finds() const {
     std::vector<FoundCall> all;
     for (const auto& [key, find] : finds) all.push_back(find);
     if (!all.empty()) dropUnlikelyFinds(graph_, all);
-    if (loneClients_.empty()) return all;
+    if (!loneClients_.empty()) addLoneClients(all);
+    return all;
+}
 
-    std::vector<FoundCall> known = callsOfStoreVariables(graph_);
-    known.insert(known.end(), all.begin(), all.end());
-    known.insert(known.end(), graph_.foundCalls.begin(), graph_.foundCalls.end());
-
-    auto clients = loneClients_;
-    for (const FoundCall& call : known) {
-        const Node* target = graph_.find(call.to);
-        const bool isOfDatabase = target && isDatabase(productOf(*target));
-        clients.erase({call.from, isOfDatabase ? Outside::Store : call.outside});
-    }
-    for (const auto& [key, find] : clients) all.push_back(find);
+std::vector<FoundCall> CallSearch::denials() const {
+    std::vector<FoundCall> all = shared_.decidedKeys();
+    std::ranges::move(unread_.callsOf(haveOwnCode_, names_), std::back_inserter(all));
     return all;
 }
 

@@ -8,6 +8,7 @@
 #include "application/figure/program_folders.h"
 #include "application/figure/shared_keys.h"
 #include "application/figure/store_guesses.h"
+#include "application/figure/unread_variables.h"
 #include "application/figure/workload_names.h"
 #include "application/finding/addresses.h"
 #include "application/graph.h"
@@ -26,16 +27,20 @@ public:
     // Pass every YAML file here before the first call of read(). They tell who owns a folder.
     void readFirst(const std::string& path, std::string_view yaml) { folders_.read(path, yaml); }
     // Returns each call once, except calls that the graph already has without guessing.
-    std::vector<FoundCall> finds() const;
-    // See SharedKeys::decidedKeys().
-    std::vector<FoundCall> decidedKeys() const { return shared_.decidedKeys(); }
+    std::vector<FoundCall> finds();
+    // Returns what speaks against calls of the graph: see SharedKeys and UnreadVariables. It comes
+    // after finds().
+    std::vector<FoundCall> denials() const;
 
 private:
     void noteSelected(const Edge& edge);
     ObjectId ownerOf(const std::string& path, std::string_view text) const;
     void readText(std::string_view text, FoundCall find);
     void readLibraries(std::string_view text, FoundCall find);
+    void readSharedLibraries();
+    void readAddressesForBrowsers();
     void readClient(std::string_view product, bool hasOwnDatabase, FoundCall find);
+    void addLoneClients(std::vector<FoundCall>& calls) const;
     void readDependency(std::string_view line, const FoundCall& find);
     void readCustomObjects(std::string_view text, FoundCall find);
     void readMissingKeys(std::string_view text, FoundCall find);
@@ -43,6 +48,7 @@ private:
     void readStoreVariable(const FoundCall& find);
     ObjectId targetOfVariable(const FoundCall& find) const;
 
+    std::string withoutRelease(std::string name) const;
     ObjectId serviceAt(std::string_view host, const ObjectId& caller) const;
     ObjectId workloadAt(std::string_view host, std::int32_t port, const ObjectId& caller);
     ObjectId listenerAt(std::int32_t port, bool isLocal, const ObjectId& caller);
@@ -56,7 +62,10 @@ private:
     bool callsOutside(const ObjectId& caller, Outside what) const;
     bool hasServer(const ObjectId& caller, Outside what) const;
     bool hasOtherServer(const ObjectId& caller, const Node& store);
+    bool lacksClient(const FoundCall& find) const;
     bool isUnreadExample(const FoundCall& find) const;
+    bool isUnusedDefault(std::string_view line, std::string_view before,
+                         const ObjectId& caller) const;
     bool isOverridden(const FoundCall& find, std::string_view host) const;
     void addCallOfStore(FoundCall find, const Node& store);
     void add(FoundCall find);
@@ -70,8 +79,12 @@ private:
     std::map<ObjectId, std::set<ObjectId>> behind_;              // The workloads of each Service.
     std::set<std::pair<ObjectId, ObjectId>> certainCalls_;
     GivenSettings given_;
-    // The clients of servers that the cluster lacks. They count if nothing tells more.
-    std::map<std::pair<ObjectId, Outside>, FoundCall> loneClients_;
+    UnreadVariables unread_{graph_, given_};
+    // The clients of servers that the cluster lacks, by caller and by sort of server. They count if
+    // nothing tells more.
+    std::map<std::pair<ObjectId, std::string_view>, FoundCall> loneClients_;
+    std::vector<std::pair<FoundCall, std::string>> ownLists_;     // Of libraries, with their texts.
+    std::vector<std::pair<FoundCall, std::string_view>> clients_; // In any list, with products.
     OutsideNames outside_;
     WorkloadNames names_;
     ProgramFolders folders_{names_};

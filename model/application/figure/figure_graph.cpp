@@ -28,6 +28,7 @@ bool isKept(const ObjectId& id, const SideFile& side) {
 
 bool looksLikeTest(const Node& node) {
     std::vector<std::string_view> words = base::wordsOf(node.id.name, "-");
+    if (node.as<Workload>() && node.id.name.ends_with("-debug")) return true;
     if (node.id.kind == "Job" && words.size() > 2) words = {words.front(), words.back()};
 
     return base::isListed(node.id.kind, "Job Pod") &&
@@ -36,7 +37,7 @@ bool looksLikeTest(const Node& node) {
            });
 }
 
-// Jobs and Pods that test an application are no part of it.
+// What tests or debugs an application is no part of it.
 void hideTests(Graph& graph, const SideFile& side) {
     const auto isTest = [&](const Node& node) {
         return looksLikeTest(node) && !isKept(node.id, side);
@@ -299,7 +300,8 @@ void dropSelectedJobs(Graph& graph, const SideFile& side) {
     });
 }
 
-// A further port often belongs to a sidecar.
+// A further port often belongs to a sidecar. A program that calls a database has the port of a
+// store only by chance.
 void noteMainPorts(Graph& graph) {
     std::map<ObjectId, std::set<std::int32_t>> ports;
     for (const Edge& edge : graph.edges)
@@ -307,6 +309,11 @@ void noteMainPorts(Graph& graph) {
             service && edge.type == EdgeType::Selects && !service->ports.empty())
             ports[edge.to].insert({service->ports.front().port,
                                    finding::portNumberOf(service->ports.front().target)});
+
+    for (const Edge& edge : graph.edges)
+        if (edge.type == EdgeType::Calls && !edge.guessed && isDatabase(productIn(edge.to.name)) &&
+            !ports[edge.from].contains(edge.port) && productOf(*graph.find(edge.from)).empty())
+            ports.erase(edge.from);
 
     for (Node& node : graph.nodes)
         if (auto* workload = std::get_if<Workload>(&node.facts))

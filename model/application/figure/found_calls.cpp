@@ -2,8 +2,10 @@
 
 #include "api/view/manifests.h"
 #include "application/figure/side_file.h"
+#include "application/figure/store_guesses.h"
 #include "application/figure/tiers.h"
 #include "application/finding/addresses.h"
+#include "application/finding/remedies.h"
 
 namespace maqueta::application {
 namespace {
@@ -32,11 +34,12 @@ Edge edgeOf(const FoundCall& call, const ObjectId& target) {
     return edge;
 }
 
-void dropRefutedGuesses(Graph& graph) {
+void dropRefutedCalls(Graph& graph) {
     auto services = servicesByWorkload(graph);
     std::set<std::string> namedKeys;
-    std::set<Ends> found;
+    std::set<Ends> found, unread;
     for (const FoundCall& call : graph.foundCalls) {
+        if (call.isUnread) unread.emplace(call.from, call.to);
         if (call.file.empty() && !call.from.empty()) continue;
 
         namedKeys.insert(call.key);
@@ -45,9 +48,24 @@ void dropRefutedGuesses(Graph& graph) {
     }
 
     std::erase_if(graph.edges, [&](const Edge& edge) {
+        if (edge.type == EdgeType::Calls && unread.contains({edge.from, edge.to})) return true;
         return !edge.sharedKey.empty() && namedKeys.contains(edge.sharedKey) &&
                !found.contains({edge.from, edge.to});
     });
+}
+
+// A missing Service is no node, so a call to it is a problem.
+void addGuessOfMissing(const ObjectId& caller, const Problem& ofAnother, Graph& graph) {
+    const auto isKnown = [&](const Problem& problem) {
+        return problem.object == caller && problem.target == ofAnother.target;
+    };
+    if (std::ranges::any_of(graph.problems, isKnown)) return;
+
+    Problem problem = finding::missing(Problem::Kind::Service, caller, ofAnother.target);
+    problem.port = ofAnother.port;
+    problem.certain = false;
+    problem.guessed = true;
+    graph.problems.push_back(std::move(problem));
 }
 
 } // namespace
@@ -58,6 +76,7 @@ base::Json toJson(const FoundCall& call) {
     base::Json json{{"from", call.from.text()}, {"file", call.file}, {"line", call.line}};
     if (call.outside == Outside::No && !call.key.empty()) json["key"] = call.key;
     if (call.port != 0) json["port"] = call.port;
+    if (call.isUnread) json["unread"] = true;
     switch (call.outside) {
     case Outside::No: json["to"] = call.to.text(); break;
     case Outside::Store: json["store"] = call.to.name; break;
@@ -70,13 +89,15 @@ std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls,
                                           const Graph& graph) {
     if (calls.empty()) return {};
     std::map<std::string, ObjectId> ids;
-    for (const Node& node : graph.nodes) ids.emplace(node.id.text(), node.id);
+    for (const auto* nodes : {&graph.nodes, &graph.others})
+        for (const Node& node : *nodes) ids.emplace(node.id.text(), node.id);
 
     std::vector<FoundCall> found;
     for (const base::Json& json : calls) {
         const api::Located saved{json};
         FoundCall call{ids[saved.text("from")], ids[saved.text("to")], saved.text("file")};
         call.key = saved.text("key");
+        call.isUnread = saved.at("unread").value == true;
         call.port = finding::portNumberOf(saved.at("port").value.dump());
         if (const base::Json& line = saved.at("line").value; line.is_number_integer())
             call.line = line.get<std::size_t>();
@@ -96,17 +117,25 @@ std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls,
 
 void addFoundCalls(Graph& graph) {
     if (graph.foundCalls.empty()) return;
-    dropRefutedGuesses(graph);
+    dropRefutedCalls(graph);
 
     auto services = servicesByWorkload(graph);
     std::set<Ends> known;
     for (const Edge& edge : graph.edges)
         if (edge.type == EdgeType::Calls) known.emplace(edge.from, edge.to);
+    for (const FoundCall& call : graph.foundCalls)
+        if (call.isUnread) known.emplace(call.from, call.to); // No guess brings it back.
 
     std::map<ObjectId, Outside> servers;
     for (const FoundCall& call : graph.foundCalls) {
         const bool isOutside = call.outside != Outside::No;
-        if (!graph.find(call.from) || (!isOutside && !graph.find(call.to))) continue;
+        if (call.isUnread || !graph.find(call.from) || (!isOutside && !graph.find(call.to)))
+            continue;
+
+        if (const Problem* missing = isOutside ? missingStoreOf(call.to.name, graph) : nullptr) {
+            addGuessOfMissing(call.from, *missing, graph);
+            continue;
+        }
 
         std::vector<ObjectId>& targets = services[call.to];
         if (targets.empty()) targets = {call.to};

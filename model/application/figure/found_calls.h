@@ -11,7 +11,7 @@ base::Json toJson(const FoundCall& call);
 std::vector<FoundCall> foundCallsFromJson(const std::vector<base::Json>& calls, const Graph& graph);
 
 // Where the sources of some workloads name an Edge::sharedKey, the guesses of the others go. A call
-// without a caller says so of its key.
+// without a caller says so of its key. The known calls that are FoundCall::isUnread go too.
 void addFoundCalls(Graph& graph);
 
 // Gives each server outside the cluster one box. A host that is no secret names it. Otherwise the

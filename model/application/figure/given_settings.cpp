@@ -1,5 +1,6 @@
 #include "application/figure/given_settings.h"
 
+#include "api/codec/parts.h"
 #include "api/view/manifests.h"
 #include "api/view/references.h"
 #include "application/figure/other_kinds.h"
@@ -15,6 +16,19 @@ bool isBlank(const std::string& value) {
     return isInCapitals || value.find_first_of("$<{") != value.npos;
 }
 
+// That of a Secret stays unknown. So does a blank in a ConfigMap, whose key names the server
+// better.
+std::string valueOfVariable(const api::Located& variable, const std::string& ns,
+                            const Graph& graph) {
+    const api::Located from = variable.at("valueFrom.configMapKeyRef");
+    const Node* map = graph.find({"ConfigMap", ns, from.text("name")});
+    if (!map || !map->manifest) return variable.text("value");
+
+    const base::Json& data = api::Located{*map->manifest}.at("data").value;
+    const std::string value = api::codec::textAt(data, from.text("key")).str();
+    return isBlank(value) ? std::string() : value;
+}
+
 } // namespace
 
 GivenSettings::GivenSettings(const Graph& graph) {
@@ -28,11 +42,10 @@ GivenSettings::GivenSettings(const Graph& graph) {
 
 void GivenSettings::noteMissingKeys(const Node& workload, const Graph& graph) {
     for (const api::Reference& reference : api::referencesOf(*workload.manifest)) {
-        if (reference.isSecretInEnvironment() && reference.keys.empty())
-            takeWholeSecrets_.insert(workload.id);
-
         const Node* source =
             graph.find({reference.target.kind, reference.target.ns, reference.target.name});
+        if (reference.isSecretInEnvironment() && reference.keys.empty())
+            wholeSecrets_[workload.id].push_back(source ? source->as<Data>() : nullptr);
         if (source && source->manifest) continue;
 
         if (reference.use != api::Reference::Use::Files && reference.keys.empty() &&
@@ -48,12 +61,12 @@ void GivenSettings::noteValues(const Node& workload, const Graph& graph) {
         if (isBlank(value) && !value.contains("$("))
             blanks_.emplace(workload.id, key);
         else if (!value.empty() && !isBlank(value))
-            values_[{workload.id, key}] = base::lowerCase(value);
+            values_[workload.id][key] = base::lowerCase(value);
     };
 
     for (const api::Located& container : api::containersOf(*workload.manifest))
         for (const api::Located& variable : container.all("env"))
-            note(variable.text("name"), variable.text("value"));
+            note(variable.text("name"), valueOfVariable(variable, workload.id.ns, graph));
 
     for (const api::Reference& reference : api::referencesOf(*workload.manifest)) {
         const Node* map = graph.find(reference.target);
@@ -68,8 +81,13 @@ void GivenSettings::noteValues(const Node& workload, const Graph& graph) {
 }
 
 const std::string* GivenSettings::valueOf(const ObjectId& workload, const std::string& key) const {
-    const auto found = values_.find({workload, key});
-    return found == values_.end() ? nullptr : &found->second;
+    const Labels& values = valuesOf(workload);
+    return values.contains(key) ? &values.at(key) : nullptr;
+}
+
+const Labels& GivenSettings::valuesOf(const ObjectId& workload) const {
+    static const Labels none;
+    return values_.contains(workload) ? values_.at(workload) : none;
 }
 
 bool GivenSettings::isLeftBlank(const ObjectId& workload, const std::string& key) const {
@@ -85,7 +103,15 @@ bool GivenSettings::lacksSettings(const ObjectId& workload) const {
 }
 
 bool GivenSettings::takesWholeSecret(const ObjectId& workload) const {
-    return takeWholeSecrets_.contains(workload);
+    return wholeSecrets_.contains(workload);
+}
+
+// A Secret without keys is filled elsewhere.
+bool GivenSettings::mayGetFromSecret(const ObjectId& workload, const std::string& key) const {
+    const auto mayHaveIt = [&](const Data* secret) {
+        return !secret || secret->keys.empty() || base::isAmong(key, secret->keys);
+    };
+    return takesWholeSecret(workload) && std::ranges::any_of(wholeSecrets_.at(workload), mayHaveIt);
 }
 
 } // namespace maqueta::application

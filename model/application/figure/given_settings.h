@@ -8,15 +8,18 @@ namespace maqueta::application {
 
 class GivenSettings {
 public:
+    // The graph must outlive this.
     explicit GivenSettings(const Graph& graph);
 
     // Returns it in lower case, or null. A value with a blank to fill in is none.
     const std::string* valueOf(const ObjectId& workload, const std::string& key) const;
+    const Labels& valuesOf(const ObjectId& workload) const;
     bool isLeftBlank(const ObjectId& workload, const std::string& key) const;
     bool hasFile(const ObjectId& workload, const std::string& name) const;
     // It takes all of a ConfigMap or a Secret that is not there.
     bool lacksSettings(const ObjectId& workload) const;
-    // Its manifest then does not name its variables.
+    // Whether it takes all of a Secret that has this key, or that is not there.
+    bool mayGetFromSecret(const ObjectId& workload, const std::string& key) const;
     bool takesWholeSecret(const ObjectId& workload) const;
     // Workloads by the keys that they take from a ConfigMap or a Secret that is not there.
     const std::multimap<std::string, ObjectId>& missingKeys() const { return missingKeys_; }
@@ -25,9 +28,10 @@ private:
     void noteMissingKeys(const Node& workload, const Graph& graph);
     void noteValues(const Node& workload, const Graph& graph);
 
-    std::map<std::pair<ObjectId, std::string>, std::string> values_;
+    std::map<ObjectId, Labels> values_;
     std::set<std::pair<ObjectId, std::string>> files_, blanks_;
-    std::set<ObjectId> takeWholeSecrets_, lackSettings_;
+    std::map<ObjectId, std::vector<const Data*>> wholeSecrets_; // A missing one is null.
+    std::set<ObjectId> lackSettings_;
     std::multimap<std::string, ObjectId> missingKeys_;
 };
 

@@ -4,6 +4,7 @@
 #include "api/view/manifests.h"
 #include "application/figure/found_calls.h"
 #include "application/figure/other_kinds.h"
+#include "application/figure/source_lines.h"
 #include "application/figure/store_guesses.h"
 #include "application/figure/tiers.h"
 #include "application/figure/workload_names.h"
@@ -353,13 +354,6 @@ std::set<ObjectId> reachedByBrowsers(const Graph& graph, const std::vector<Found
             (reached.contains(edge.from) || isMonitor(*graph.find(edge.to))))
             reached.insert(edge.to);
     return reached;
-}
-
-// Such a proxy runs in the pod. That of a build tool runs only on a developer's computer.
-bool configuresProxy(std::string_view file) {
-    return file.ends_with(".conf") ||
-           std::ranges::any_of(base::wordsOf(".conf. Caddyfile Dockerfile nginx"),
-                               [&](std::string_view word) { return file.contains(word); });
 }
 
 // A front end calls no store. A program with a known caller hardly has all that share its address,

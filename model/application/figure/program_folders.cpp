@@ -2,6 +2,7 @@
 
 #include "api/view/manifests.h"
 #include "application/figure/source_lines.h"
+#include "application/figure/tiers.h"
 #include "base/strings.h"
 #include "yaml/yaml.h"
 
@@ -55,9 +56,14 @@ void ProgramFolders::read(const std::string& path, std::string_view yaml) {
         if (!api::containersOf(document.json).empty() && !program.empty()) add(around, program);
 
         const base::Json& services = top.at("services").value;
+        if (!services.is_object()) continue;
+
         for (const auto& service : services.items())
-            if (services.is_object() && service.value().contains("build"))
+            if (service.value().contains("build"))
                 add(folderBuiltBy({service.value()}, path), names_.named(service.key()));
+            else if (const std::string image = api::Located{service.value()}.text("image");
+                     isImageOfStore(image))
+                products_.emplace(service.key(), productIn(image));
     }
 }
 
@@ -68,12 +74,23 @@ void ProgramFolders::add(const std::string& folder, const ObjectId& workload) {
 }
 
 ObjectId ProgramFolders::ownerOf(std::string_view path) const {
+    ObjectId named = names_.ownerOf(path);
     while (path.contains('/')) {
         path = path.substr(0, path.rfind('/'));
-        if (const auto found = workloads_.find(path); found != workloads_.end())
-            return names_.onlyOf(found->second, true);
+        const auto found = workloads_.find(path);
+        if (found == workloads_.end()) continue;
+
+        const ObjectId built = names_.onlyOf(found->second, true);
+        const bool isOnlyAlike = !built.empty() && !base::isAmong(built, names_.twinsOf(named)) &&
+                                 names_.ownerOf(std::string(path) + '/') == named;
+        return named.empty() || isOnlyAlike ? built : named;
     }
-    return {};
+    return named;
+}
+
+std::string_view ProgramFolders::productOfService(std::string_view name) const {
+    const auto found = products_.find(name);
+    return found == products_.end() ? std::string_view() : found->second;
 }
 
 } // namespace maqueta::application

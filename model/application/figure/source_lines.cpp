@@ -34,6 +34,22 @@ bool isServedToBrowsers(std::string_view path) {
     return path.contains("/public/") || path.contains("/static/") || path.contains("/wwwroot/");
 }
 
+// Such a proxy runs in the pod. That of a build tool runs only on a developer's computer.
+bool configuresProxy(std::string_view file) {
+    return file.ends_with(".conf") ||
+           std::ranges::any_of(base::wordsOf(".conf. Caddyfile Dockerfile nginx"),
+                               [&](std::string_view word) { return file.contains(word); });
+}
+
+bool isShellScript(std::string_view path) {
+    return path.ends_with(".sh");
+}
+
+bool isExampleOfVariables(std::string_view path) {
+    return path.contains("/.env") || path.ends_with(".env") ||
+           (path.contains("compose") && path.ends_with("ml"));
+}
+
 bool isHostLetter(char c) {
     return base::isLetter(c) || base::isDigit(c) || c == '-' || c == '.' || c == '_';
 }

@@ -12,6 +12,9 @@ bool listsLibraries(std::string_view path);
 bool isProgramCode(std::string_view path);
 bool isOfLibrary(std::string_view path); // One that the programs of the repository share.
 bool isServedToBrowsers(std::string_view path);
+bool configuresProxy(std::string_view file);
+bool isShellScript(std::string_view path);        // It hands variables on, and uses none.
+bool isExampleOfVariables(std::string_view path); // It sets them for a developer.
 
 bool isHostLetter(char c);
 bool isCommentLine(std::string_view line);

@@ -103,8 +103,7 @@ std::string_view databaseOf(const Node& workload) {
 
 bool namesStore(std::string_view key) {
     const std::string lower = base::lowerCase(key);
-    if (lower.starts_with("connectionstrings_"))
-        return true; // .NET keeps those of its stores there.
+    if (lower.contains("connectionstrings_")) return true; // .NET keeps those of its stores there.
     if (outsideServerAt({}, 0, key) == Outside::No || !finding::namesServer(key)) return false;
 
     std::vector<std::string_view> words = base::wordsOf(lower, "_-.");
@@ -112,6 +111,17 @@ bool namesStore(std::string_view key) {
         return base::isListed(word, "bootstrap connection string") || finding::namesServer(word);
     });
     return !words.empty() && outsideServerAt({}, 0, words.back()) != Outside::No;
+}
+
+const Problem* missingStoreOf(std::string_view product, const Graph& graph) {
+    const Problem* only = nullptr;
+    for (const Problem& problem : graph.problems) {
+        const bool isSuch = problem.kind == Problem::Kind::Service && !problem.certain &&
+                            !product.empty() && productIn(problem.target.name) == product;
+        if (isSuch && only && only->target != problem.target) return nullptr;
+        if (isSuch) only = &problem;
+    }
+    return only;
 }
 
 StoreGuesser::StoreGuesser(const Graph& graph) : graph_(graph) {

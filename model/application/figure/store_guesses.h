@@ -9,6 +9,10 @@ namespace maqueta::application {
 // It is true for DATABASE_URL and REDIS_HOST. DB_ADAPTER_URL names a program of the application.
 bool namesStore(std::string_view key);
 
+// Returns a problem of the only Service of this product that the manifests ask for in vain, or
+// null.
+const Problem* missingStoreOf(std::string_view product, const Graph& graph);
+
 class StoreGuesser {
 public:
     // The graph must outlive the guesser.
@@ -22,7 +26,8 @@ public:
     // Returns those of a product that the workload may use. A store that is named after a workload
     // is that one's own. An empty product is any database.
     std::vector<const Node*> storesFor(const ObjectId& workload, std::string_view product) const;
-    bool has(std::string_view product) const; // Whoever may own that store.
+    bool
+    has(std::string_view product) const; // Whoever may own that store, and even if it is missing.
     bool callsSuch(const ObjectId& caller, std::string_view product);
 
 private:

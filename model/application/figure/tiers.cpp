@@ -22,7 +22,7 @@ constexpr RoleRow roleTable[] = {
      "mariadb-galera memcached minio mongo "
      "mongodb mssql/server mssql-server-linux mysql mysql-server neo4j opensearch percona pgvector "
      "postgis postgres postgresql qdrant redis redis-cluster redis-stack redis-stack-server "
-     "rustfs solr "
+     "rustfs s3 solr "
      "timescaledb valkey weaviate zookeeper cp-zookeeper",
      "bolt mariadb mongodb mysql neo4j postgres postgresql redis rediss sqlserver",
      "1433 1521 2181 2379 3306 5432 5984 6379 7687 9042 11211 26257 27017"},
@@ -51,7 +51,7 @@ constexpr std::string_view productWords[] = {"cassandra",
                                              "influxdb",
                                              "kafka redpanda",
                                              "memcached",
-                                             "minio",
+                                             "s3 minio",
                                              "mongodb mongo",
                                              "mysql mariadb percona",
                                              "nats",
@@ -118,7 +118,7 @@ Outside outsideServerAt(std::string_view scheme, std::int32_t port, std::string_
     const std::string lowerKey = base::lowerCase(key);
     const std::vector<std::string_view> words = base::wordsOf(lowerKey, "_-.");
     const bool namesDatabase = std::ranges::any_of(words, [](std::string_view word) {
-        return base::isListed(word, "db database datasource");
+        return base::isListed(word, "connectionstrings db database datasource sql");
     });
 
     std::optional<Role> role = roleBy(&RoleRow::schemes, std::array{scheme});
@@ -155,7 +155,8 @@ bool isDatabase(std::string_view product) {
 
 std::string_view productOf(const Node& store) {
     const auto* workload = store.as<Workload>();
-    const std::string_view product = productIn(workload ? workload->mainImage : store.id.kind);
+    const std::string_view product =
+        productIn(workload ? workload->mainImage : store.id.kind + '.' + store.id.group);
     return product.empty() ? productIn(store.id.name) : product;
 }
 
@@ -166,6 +167,11 @@ std::string imageNameOf(std::string_view image) {
 
 std::string imageNameOf(const Workload& workload) {
     return imageNameOf(workload.mainImage);
+}
+
+bool isImageOfStore(const std::string& image) {
+    const Role role = roleOfWorkload({.mainImage = image});
+    return role == Role::Store || role == Role::Queue;
 }
 
 bool isKnownStore(const Node& node) {
@@ -181,10 +187,11 @@ bool isMonitor(const Node& node) {
 }
 
 bool isRegistry(const Node& node) {
+    const std::string name = node.id.name + '-';
     return std::ranges::any_of(
-        base::wordsOf("config-server configserver consul discovery eureka nacos naming-server "
+        base::wordsOf("config-server configserver consul- discovery eureka nacos naming-server "
                       "service-registry"),
-        [&](std::string_view word) { return node.id.name.contains(word); });
+        [&](std::string_view word) { return name.contains(word); });
 }
 
 bool namesMonitor(std::string_view name) {

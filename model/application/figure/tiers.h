@@ -13,6 +13,7 @@ Tier tierOf(const Node& node);
 
 // Returns whether the node is a database, a cache or a message broker.
 bool isKnownStore(const Node& node);
+bool isImageOfStore(const std::string& image);
 bool isQueue(const Node& node);
 // Returns whether the node is a tool for metrics, logs or traces.
 bool isMonitor(const Node& node);

@@ -6,13 +6,6 @@
 namespace maqueta::application {
 namespace {
 
-// "Order.API" and "order-api" give "orderapi".
-std::string lettersOfName(std::string_view name) {
-    std::string letters = base::lowerCase(name);
-    std::erase_if(letters, [](char c) { return !base::isLetter(c) && !base::isDigit(c); });
-    return letters;
-}
-
 // Workloads with such an image get their programs from elsewhere.
 bool hasReadyMadeImage(const Node& workload) {
     return isKnownStore(workload) || isMonitor(workload) || tierOf(workload) == Tier::FrontEnd ||
@@ -24,7 +17,21 @@ bool isAboutClients(std::string_view name) {
     return name.contains("client-service") || name.contains("client-api");
 }
 
+// "a-b-c" adds "b-c" and "c".
+void addEndsOf(std::string_view name, std::vector<std::string_view>& names) {
+    while (name.find_first_of("-_.") != name.npos) {
+        name.remove_prefix(name.find_first_of("-_.") + 1);
+        names.push_back(name);
+    }
+}
+
 } // namespace
+
+std::string lettersOfName(std::string_view name) {
+    std::string letters = base::lowerCase(name);
+    std::erase_if(letters, [](char c) { return !base::isLetter(c) && !base::isDigit(c); });
+    return letters;
+}
 
 std::string stemOfName(std::string_view name) {
     std::string stem = lettersOfName(name);
@@ -92,7 +99,7 @@ WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {
         for (const std::string_view word : base::wordsOf(node.id.name, "-"))
             if (word == "be" || word == "fe")
                 add(word == "be" ? "backend" : "frontend", node.id, 2);
-        if (!isKnownStore(node))
+        if (!isKnownStore(node) && !isImageOfStore(node.as<Workload>()->mainImage))
             tables_[1][stemOfName(imageNameOf(*node.as<Workload>()))].insert(node.id);
     }
 
@@ -201,16 +208,21 @@ ObjectId WorkloadNames::ownerOf(std::string_view path) const {
         mayBeServed && (!ofFile.empty() || names.back().ends_with("-service")))
         return ofFile;
 
+    // "Shop" is no program's folder if it holds "Shop.Billing", although "shop-api" has that stem.
+    for (std::size_t i = 0; i + 1 < folders; ++i)
+        if (names[i + 1].starts_with(names[i]) && !lookUp(names[i + 1], true).empty())
+            names[i] = names[i + 1];
+
     // Folders may begin with the application's name, as "shop-app-billing" and "Shop.Billing" do.
-    for (std::size_t i = 0; i < folders; ++i)
-        for (std::string_view rest = names[i]; rest.find_first_of("-_.") != rest.npos;) {
-            rest.remove_prefix(rest.find_first_of("-_.") + 1);
-            names.push_back(rest);
-        }
+    for (std::size_t i = 0; i < folders; ++i) addEndsOf(names[i], names);
+    if (const std::string_view file = path.substr(path.rfind('/') + 1);
+        file.ends_with(".env") || file.starts_with(".env."))
+        addEndsOf(file.starts_with('.') ? file : names[folders + 1], names);
+
     for (const std::string_view name : names)
         if (ObjectId owner = lookUp(name, true); !owner.empty()) {
             // The file "outbox_worker.py" of a program is that of the workload "outbox-worker".
-            const ObjectId ofFile = named(names[folders]);
+            const ObjectId ofFile = named(names[folders + 1]);
             return base::isAmong(ofFile, twinsOf(owner)) ? ofFile : owner;
         }
     for (std::size_t i = 0; i < std::min<std::size_t>(folders, 2); ++i)

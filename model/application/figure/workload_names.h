@@ -7,6 +7,8 @@
 
 namespace maqueta::application {
 
+// "Order.API" and "order-api" give "orderapi".
+std::string lettersOfName(std::string_view name);
 // "Order.API", "orders" and "order-service-deployment" all give "order".
 std::string stemOfName(std::string_view name);
 // "orders-db", "ordersdb" and "mysql-orders" give "order", and "postgres" gives nothing.

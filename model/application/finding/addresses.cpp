@@ -89,7 +89,12 @@ bool isHostName(std::string_view host) {
     const auto fits = [](char c) {
         return base::isLower(c) || base::isDigit(c) || c == '-' || c == '.';
     };
-    return !host.empty() && host.size() <= 253 && isLetter(host.front()) && host.back() != '-' &&
+    if (host.empty()) return false;
+
+    // A cloud's host may begin with the digits of an account.
+    const bool isInDomain = std::ranges::count(host, '.') > 1 && base::isDigit(host.front()) &&
+                            base::isListed(host.substr(host.rfind('.') + 1), "cloud com io net");
+    return host.size() <= 253 && (isLetter(host.front()) || isInDomain) && host.back() != '-' &&
            std::ranges::all_of(host, fits) && host.find("..") == nowhere && host != "localhost";
 }
 
@@ -175,8 +180,9 @@ bool readAuthority(std::string_view text, Spelling& read) {
 // Reads "db", "db:5432", "user@db:5432/x" or "jdbc:postgresql://db/x".
 std::optional<Spelling> readSpelling(std::string_view word, std::size_t offset) {
     const char* const begin = word.data();
-    for (const std::string_view lookup : {"dns+", "dnssrv+", "dnssrvnoa+"})
-        if (word.starts_with(lookup)) word.remove_prefix(lookup.size());
+    for (const std::string_view lookup : {"dns+", "dnssrv+", "dnssrvnoa+", "tcp:"})
+        if (word.starts_with(lookup) && !word.starts_with("tcp://"))
+            word.remove_prefix(lookup.size());
 
     Spelling read;
     std::string& scheme = read.address.scheme;
@@ -299,6 +305,10 @@ bool isForBrowsers(std::string_view key) {
            std::ranges::any_of(words, [](const std::string& word) {
                return base::isListed(word, "callback origin redirect");
            });
+}
+
+bool isBuiltIntoPages(std::string_view key) {
+    return base::isListed(base::cut(key, '_').first, "NEXT REACT VITE VUE");
 }
 
 std::vector<Address> addressesIn(std::string_view text, std::string_view key, TextSort sort) {

@@ -45,5 +45,7 @@ bool mayNameServer(std::string_view key);
 bool namesServer(std::string_view key);
 // A server puts the value of FRONTEND_URL or OAUTH_CALLBACK_URL into links and CORS headers.
 bool isForBrowsers(std::string_view key);
+// The build of a front end puts the value of VITE_API_URL into its scripts.
+bool isBuiltIntoPages(std::string_view key);
 
 } // namespace maqueta::application::finding

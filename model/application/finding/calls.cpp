@@ -5,6 +5,7 @@
 #include "api/kinds/network/networking.h"
 #include "api/system_objects.h"
 #include "application/figure/found_calls.h"
+#include "application/figure/store_guesses.h"
 #include "application/figure/tiers.h"
 #include "application/finding/remedies.h"
 #include "base/strings.h"
@@ -242,9 +243,13 @@ private:
     void noteOutside(const Entry& caller, const Mention& mention) {
         const Address& address = mention.address;
         const std::string& key = mention.variable.empty() ? mention.key : mention.variable;
-        const Outside what = outsideServerAt(address.scheme, address.port, mention.variable);
-        const bool isHost = address.sure || (!mention.variable.empty() && address.port == 0 &&
-                                             base::contains(base::lowerCase(key), "host"));
+        const bool isStoreOnWeb =
+            address.scheme.starts_with("http") && namesStore(mention.variable);
+        const Outside what =
+            outsideServerAt(isStoreOnWeb ? "" : address.scheme, address.port, mention.variable);
+        const bool namesHost = base::lowerCase(key).contains("host") || namesStore(key);
+        const bool isHost =
+            address.sure || (!mention.variable.empty() && address.port == 0 && namesHost);
         if (what == Outside::No || !isHost || !base::contains(address.host, '.') ||
             address.host.starts_with("localhost"))
             return;
@@ -259,8 +264,13 @@ private:
                                      outsideCalls_.back().second.key == key;
         if (isFurtherMember) return;
 
-        if (mention.origin != EdgeOrigin::Secret) outsideNames_.addPublic(address.host);
-        outsideCalls_.emplace_back(address,
+        // Such a name means the developer's computer, which has all the stores.
+        Address server = address;
+        if (server.host.starts_with("host.") && server.host.ends_with(".internal"))
+            server.host += ':' + std::to_string(server.port);
+        else if (mention.origin != EdgeOrigin::Secret)
+            outsideNames_.addPublic(server.host);
+        outsideCalls_.emplace_back(server,
                                    FoundCall{.from = caller.node.id,
                                              .key = key,
                                              .outside = what,
@@ -343,7 +353,9 @@ private:
                              caller.node.id.name.contains("nginx");
         const bool serves =
             workload && (!workload->ports.empty() || mention.variable.ends_with("_ORIGIN"));
-        return isForBrowsers(mention.variable) && serves && !isProxy;
+        const bool isOfPages =
+            isBuiltIntoPages(mention.variable) && caller.node.id.name.contains("backend");
+        return isOfPages || (isForBrowsers(mention.variable) && serves && !isProxy);
     }
 
     static bool namesItself(const Entry& caller, const Mention& mention) {
