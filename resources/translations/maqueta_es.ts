@@ -1486,6 +1486,10 @@
         <translation>Una llamada discontinua es probable, pero no segura.</translation>
     </message>
     <message>
+        <source>What is red from the start is a mistake in the manifests.</source>
+        <translation>Lo que está en rojo desde el principio es un error de los manifiestos.</translation>
+    </message>
+    <message>
         <source>chart not fetched</source>
         <translation>chart sin descargar</translation>
     </message>

@@ -203,6 +203,41 @@ private Q_SLOTS:
         draw("--apply trip --no-state --to trip.json");
         QCOMPARE(callsIn("trip.json"), "gateway>login?@gateway/routes.js:1");
     }
+
+    void kedaGivesARangeOfPods() {
+        write("queue.yaml", workload("web") + workload("mill") +
+                                "---\n{apiVersion: keda.sh/v1alpha1, kind: ScaledObject, metadata: "
+                                "{name: m}, spec: {scaleTargetRef: {name: mill}, "
+                                "maxReplicaCount: 16}}");
+
+        draw("--apply queue.yaml --no-state --to queue.svg");
+        QCOMPARE(read("queue.svg").count(">0 to 16 pods<"), 1);
+    }
+
+    void pagesCallWhatTheirVariableReachesAtLocalhost() {
+        writeIn("desk/all.yaml",
+                workload("admin", {}, variable("VITE_API_URL", "http://localhost:8081/v1")) +
+                    workload("orders", {}, "ports: [{containerPort: 8081}],"));
+
+        draw("--apply desk --no-state --to desk.json");
+        QCOMPARE(callsIn("desk.json"), "admin>orders?");
+    }
+
+    void aCopyForDebuggingIsOnlyCounted() {
+        write("twice.yaml", workload("web") + workload("api") + workload("api-debug"));
+
+        draw("--apply twice.yaml --no-state --to twice.svg");
+        QVERIFY(read("twice.svg").contains(">api<") && !read("twice.svg").contains(">api-debug<"));
+    }
+
+    void aProgramOnThePortOfAQueueIsNone() {
+        write("cab.yaml", workload("driver", {}, variable("DB_HOST", "postgres"))
+                                  .replace("port: 80", "port: 9092") +
+                              workload("postgres", "postgres:18"));
+
+        draw("--apply cab.yaml --no-state --to cab.svg");
+        QVERIFY(read("cab.svg").contains(">store<") && !read("cab.svg").contains(">queue<"));
+    }
 };
 
 MAQUETA_TEST(PlainFiguresTest)

@@ -30,16 +30,20 @@ std::string& shownNameOf(FigurePart& part) {
     return part.role == FigurePart::Role::Entry ? part.facts.back() : part.name;
 }
 
-// Nobody has chosen the name under which a chart is rendered.
+// Nobody has chosen the name under which a chart is rendered, and "web-release-web" repeats itself.
 void dropReleaseName(FigureParts& figure) {
     constexpr std::string_view release = "release-name-";
     std::set<std::pair<FigurePart::Role, std::string>> taken;
     for (FigurePart& part : figure.parts) taken.emplace(part.role, shownNameOf(part));
 
-    for (FigurePart& part : figure.parts)
-        if (std::string& name = shownNameOf(part);
-            name.starts_with(release) && !taken.contains({part.role, name.substr(release.size())}))
-            name.erase(0, release.size());
+    for (FigurePart& part : figure.parts) {
+        std::string& name = shownNameOf(part);
+        std::string rest = name.starts_with(release) ? name.substr(release.size()) : name;
+        if (const std::string own = name.substr(0, name.find("-release-"));
+            name == own + "-release-" + own)
+            rest = own;
+        if (!taken.contains({part.role, rest})) name = std::move(rest);
+    }
 }
 
 // The box or the line below the title says the kind.
@@ -181,7 +185,8 @@ struct UsualWorkload {
 void addUnusualFacts(const Survey& survey, const UsualWorkload& usual, FigurePart& part) {
     const std::string& kind = part.node->id.kind;
     if (kind != usual.kind) part.facts.insert(part.facts.begin() + (part.broken ? 1 : 0), kind);
-    if (part.pods == 0) part.facts.push_back(survey.say({MAQUETA_TEXT("Board", "no pod")}));
+    if (part.pods == 0 && part.rangeOfPods.empty())
+        part.facts.push_back(survey.say({MAQUETA_TEXT("Board", "no pod")}));
 
     if (usual.hasService && !isBehindService(survey, part) && !kind.ends_with("Job"))
         part.facts.push_back(survey.say({MAQUETA_TEXT("Board", "no Service")}));
@@ -223,7 +228,8 @@ void sayUsualPortOnce(const Survey& survey, FigureParts& figure) {
     std::map<std::size_t, std::set<std::int32_t>> portsOf;
     for (const FigureCall& call : figure.calls) {
         const FigurePart& target = figure.parts[call.to];
-        if (isWayIn(target) || holdsData(target)) continue;
+        const bool isOfOpenService = isWayIn(figure.parts[call.from]) && call.ports.empty();
+        if (isWayIn(target) || holdsData(target) || isOfOpenService) continue;
         if (call.ports.empty() && target.pods > 0) return;
         portsOf[call.to].insert(call.ports.begin(), call.ports.end());
     }

@@ -182,8 +182,9 @@ private:
         for (const double y : {host.bottom() - inside, host.y + inside - stateBadge})
             for (const double x : {host.right() + overhang - width, host.x - overhang,
                                    host.centre().x + 6, host.centre().x - 6 - width})
-                places.push_back({std::max(all.x, std::min(x, all.right() - width)),
-                                  std::max(all.y, y), width, stateBadge});
+                if (y >= all.y)
+                    places.push_back(
+                        {std::max(all.x, std::min(x, all.right() - width)), y, width, stateBadge});
         return places;
     }
 
@@ -209,10 +210,16 @@ private:
         sketch_[badge].thing = std::move(owner);
     }
 
+    // The sign is wider than the arrowhead that it replaces.
+    static void stepAsideFromSign(Connector& line) {
+        const Point fromTip = line.road.points.front() + line.label->at - line.road.points.back();
+        if (fromTip.x > 0 && fromTip.x < 10 && std::abs(fromTip.y) < 20) line.label->at.x += 5;
+    }
+
     void markCall(Connector& line) const {
         const auto from = board_.elements[line.from].unit, to = board_.elements[line.to].unit;
-        const bool isOver = cluster::runsOnce(board_.elements[line.from].id.kind);
-        if (!from || !to || isOver) return;
+        const std::string& kind = board_.elements[line.from].id.kind;
+        if (!from || !to || cluster::runsOnce(kind) || cluster::runsOnSchedule(kind)) return;
 
         const UnitState& target = units_[*to];
         if (units_[*from].isDown()) {
@@ -221,6 +228,7 @@ private:
                    (!target.workloads.empty() && target.workloads.front().losesCalls)) {
             line.tint = Tint::Failed;
             line.fails = target.isDown();
+            if (line.fails && line.label) stepAsideFromSign(line);
         }
     }
 
@@ -241,11 +249,14 @@ Board asLiveFigure(Board figure, const LayoutOptions& options) {
 
     const Box drawn = figure.bounds;
     figure.bounds = {drawn.x - 8, drawn.y - 4, drawn.w + 16, drawn.h + stateBadge + 4};
+    const auto remark = [&](const char* text) {
+        sketch.remark({drawn.x, figure.bounds.bottom() + 6}, sketch.say({text}), figureSoft);
+    };
     if (std::ranges::any_of(figure.connectors, &Connector::dashed))
-        sketch.remark(
-            {drawn.x, figure.bounds.bottom() + 6},
-            sketch.say({MAQUETA_TEXT("Board", "A dashed call is likely, but not certain.")}),
-            figureSoft);
+        remark(MAQUETA_TEXT("Board", "A dashed call is likely, but not certain."));
+    if (std::ranges::any_of(figure.connectors,
+                            [](const Connector& line) { return bool(line.problem); }))
+        remark(MAQUETA_TEXT("Board", "What is red from the start is a mistake in the manifests."));
     figure.whole = figure.bounds;
     return figure;
 }

@@ -27,7 +27,8 @@ std::string shortHostOf(const std::string& host, bool isBrief) {
 std::string nameOfBox(const application::Node& node, const application::Graph& graph) {
     constexpr std::string_view ofDotNet = "ConnectionStrings__";
     if (node.manifest) return node.id.name;
-    if (node.id.name.starts_with(ofDotNet)) return node.id.name.substr(ofDotNet.size());
+    if (const std::size_t at = node.id.name.find(ofDotNet); at != std::string::npos)
+        return node.id.name.substr(at + ofDotNet.size());
 
     for (const bool isBrief : {true, false}) {
         std::string name = shortHostOf(node.id.name, isBrief);

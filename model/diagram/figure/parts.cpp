@@ -19,6 +19,11 @@ bool sharesGateways(const application::Node& route, const application::Node& oth
            api::Located{*other.manifest}.at("spec.parentRefs").value;
 }
 
+// A pipeline or an overlay fills in one such as HOSTNAME or ${DOMAIN}.
+bool namesNoHost(std::string_view host) {
+    return std::ranges::none_of(host, base::isLower) || host.find_first_of("$<{") == 0;
+}
+
 bool onlyRedirects(const application::Node& node) {
     return node.id.kind == "HTTPRoute" &&
            api::Located{*node.manifest}.all("spec.rules.backendRefs").empty();
@@ -286,7 +291,7 @@ private:
             return entries_.joinsIngresses() ||
                    part.node->as<application::Router>()->hosts == router.hosts;
         });
-        const bool anyHost = router.hosts.empty() || router.hosts.front() == "*";
+        const bool anyHost = router.hosts.empty() || namesNoHost(router.hosts.front());
         if (same == out_.parts.end()) {
             add({.key = plan.key,
                  .role = Role::Entry,

@@ -1,4 +1,6 @@
 // What the box of a workload says of its pods, its ports and its volumes.
+#include "api/view/manifests.h"
+#include "base/strings.h"
 #include "diagram/figure/parts.h"
 #include "picture/words/workload_trouble.h"
 
@@ -8,20 +10,39 @@ namespace {
 using application::EdgeType;
 using application::ObjectId;
 
-void addPodsToPart(const Survey& survey, FigurePart& part) {
+// KEDA makes an autoscaler of a ScaledObject. The numbers are its defaults.
+std::vector<application::Autoscaler> autoscalersOf(const Survey& survey, const ObjectId& id) {
     const application::Graph& graph = survey.graph();
+    std::vector<application::Autoscaler> all;
+    for (const std::size_t edge : survey.to(id, EdgeType::Scales))
+        all.push_back(*graph.find(graph.edges[edge].from)->as<application::Autoscaler>());
+
+    for (const application::Node& other : graph.others) {
+        if (other.id.kind != "ScaledObject" || other.id.ns != id.ns || !all.empty()) continue;
+
+        const api::Located spec = api::Located{*other.manifest}.at("spec");
+        const auto countAt = [&](const char* field) {
+            return base::wholeNumber<std::int32_t>(spec.at(field).value.dump());
+        };
+        if (spec.text("scaleTargetRef.name") == id.name && api::info(id.kind).workload.scales())
+            all.push_back(
+                {countAt("minReplicaCount").value_or(0), countAt("maxReplicaCount").value_or(100)});
+    }
+    return all;
+}
+
+void addPodsToPart(const Survey& survey, FigurePart& part) {
     const ObjectId& id = part.node->id;
     const auto* workload = part.node->as<application::Workload>();
     part.pods = workload ? workload->replicas.value_or(1) : 1;
     if (cluster::runsOnEachNode(id.kind))
         part.facts.push_back(survey.say({MAQUETA_TEXT("Board", "one pod per node")}));
-    for (const std::size_t edge : survey.to(id, EdgeType::Scales)) {
-        const auto* scaler = graph.find(graph.edges[edge].from)->as<application::Autoscaler>();
-        part.pods = std::max(part.pods, scaler->least);
+    for (const application::Autoscaler& scaler : autoscalersOf(survey, id)) {
+        part.pods = std::max({part.pods, scaler.least, 1});
         part.facts.push_back(part.rangeOfPods =
                                  survey.say({MAQUETA_TEXT("Board", "{least} to {most} pods"),
-                                             {{"least", std::to_string(scaler->least)},
-                                              {"most", std::to_string(scaler->most)}}}));
+                                             {{"least", std::to_string(scaler.least)},
+                                              {"most", std::to_string(scaler.most)}}}));
     }
 
     // A run that only tried the manifests out says nothing of how many nodes there are.
