@@ -195,6 +195,29 @@ base::Result<std::string> renderForDrawing(const fs::path& chart, const InputOpt
     return text;
 }
 
+// A link that leaves a chart is never followed. It must not cost a repository its figure.
+base::Result<std::string> renderSafely(const fs::path& chart, const InputOptions& options,
+                                       const std::stop_token& stop,
+                                       const platform::HearErrors& hear, ManifestInput& input) {
+    const base::Status links = checkChartLinks(platform::wholePath(chart.string()));
+    if (links)
+        return (options.adapts ? renderForDrawing : renderChart)(chart, options, stop, hear, input);
+    if (!options.adapts || options.root == chart.string()) return links.error();
+
+    const platform::TemporaryFolder folder;
+    const auto copy =
+        folder.isValid() ? copyAsServed(chart, folder.filePath("copy")) : std::nullopt;
+    if (!copy || !checkChartLinks(*copy)) return links.error();
+
+    auto text = renderForDrawing(*copy, options, stop, ignoreErrors, input);
+    base::warn(input.warnings, links.error());
+    if (text) return text;
+
+    base::Error error = text.error();
+    error.file = chart.string();
+    return error;
+}
+
 bool isOneOfSeveral(const fs::path& chart, const InputOptions& options) {
     return options.adapts && options.targetNamespace.empty() && options.root != chart.string();
 }
@@ -214,15 +237,10 @@ base::Result<Objects> buildFolder(const fs::path& folder, FolderKind kind,
                                   const InputOptions& options, const std::stop_token& stop,
                                   const platform::HearErrors& hear, ManifestInput& input) {
     const bool isChart = kind == FolderKind::HelmChart;
-    if (isChart)
-        if (const base::Status links = checkChartLinks(platform::wholePath(folder.string()));
-            !links)
-            return links.error();
-
     const Builder builder = builderFor(kind, options);
-    const auto render = options.adapts ? renderForDrawing : renderChart;
-    const base::Result<std::string> text = isChart ? render(folder, options, stop, hear, input)
-                                                   : build(folder, builder, stop, hear, input);
+    const base::Result<std::string> text = isChart
+                                               ? renderSafely(folder, options, stop, hear, input)
+                                               : build(folder, builder, stop, hear, input);
     if (!text) return text.error();
 
     // Line numbers refer to the program's output, which the user can reproduce.

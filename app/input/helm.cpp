@@ -52,11 +52,14 @@ std::string withoutRemovedVersions(std::string text) {
     return text;
 }
 
-// Turns `required "why" VALUE` into `default "unknown" VALUE`.
+// Turns `required "why" VALUE` into `default "unknown" VALUE`, and `fail WHY` into an empty text.
 std::string withoutRequired(const std::string& text) {
     static const RE2 call(R"(\brequired\s+("(\\.|[^"\\])*"|`[^`]*`|\(printf[^()]*\)))");
     std::string lenient = text;
     RE2::GlobalReplace(&lenient, call, R"(default "unknown")");
+
+    static const RE2 failure(R"((\{\{-?\s*|\{\{[^}]*\|\s*)fail\b)");
+    RE2::GlobalReplace(&lenient, failure, R"(\1and "")");
     return lenient;
 }
 
@@ -174,7 +177,7 @@ std::optional<fs::path> copyAsServed(const fs::path& chart, const fs::path& into
     if (!fs::is_directory(chart, failed))
         return copyFile(chart, copy.string() + ".tgz") ? std::optional(copy) : std::nullopt;
     for (const fs::path& file : filesOfChart(chart, failed))
-        if (fs::is_regular_file(file, failed) &&
+        if (!leavesFolder(file, chart) && fs::is_regular_file(file, failed) &&
             !copyFile(file, copy / file.lexically_relative(chart)))
             return std::nullopt;
     return failed ? std::nullopt : std::optional(copy);

@@ -25,7 +25,7 @@ bool needsRelease(std::string_view rendered, const std::string& name);
 std::vector<std::string> apiVersionsOfCrds(std::string_view rendered);
 bool hasRemovedVersion(std::string_view rendered);
 // Copies a chart into the folder, so that its questions for a removed API version get the answer
-// no. Returns the copy's path, or nothing when that fails.
+// no. Links that leave the chart are left out. Returns the copy's path, or nothing when that fails.
 std::optional<std::filesystem::path> copyAsServed(const std::filesystem::path& chart,
                                                   const std::filesystem::path& into,
                                                   const std::string& name = "chart");
@@ -33,7 +33,8 @@ std::optional<std::filesystem::path> copyAsServed(const std::filesystem::path& c
 // Returns the first few files such as values-prod.yaml in a chart's folder, the likeliest first.
 std::vector<std::filesystem::path> valuesOfEnvironments(const std::filesystem::path& chart);
 
-// Gives each value that a chart's templates require the default "unknown". It changes the files.
+// Gives each value that a chart's templates require the default "unknown", and lets none of their
+// checks fail. It changes the files.
 bool fillRequiredValues(const std::filesystem::path& copy);
 
 // The kustomize of older kubectls refuses Helm 4, which renders its charts just as well. So it gets

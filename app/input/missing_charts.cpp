@@ -8,6 +8,7 @@
 #include "app/platform/files.h"
 #include "app/platform/paths.h"
 #include "application/figure/side_file.h"
+#include "application/figure/tiers.h"
 #include "base/strings.h"
 #include "yaml/yaml.h"
 
@@ -124,6 +125,16 @@ withoutIdleStandIns(std::vector<manifest::ManifestObject> objects) {
         return isStandInService(object) && std::ranges::any_of(graph->problems, hasLongerName);
     });
     return objects;
+}
+
+bool onlyWrapsTool(const std::vector<manifest::ManifestObject>& objects) {
+    const auto isPart = [](const manifest::ManifestObject& object) {
+        const api::ObjectId id = api::idOf(object.json);
+        return isStandInService(object) ? !application::productIn(id.name).empty()
+                                        : api::info(id.kind).hasPods();
+    };
+    return std::ranges::count_if(objects, isStandInService) == 1 &&
+           std::ranges::none_of(objects, isPart);
 }
 
 } // namespace maqueta::app

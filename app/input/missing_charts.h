@@ -24,5 +24,7 @@ bool addStandIns(const std::vector<Dependency>& missing, const std::filesystem::
 // A dependency that is called under a longer name, such as redis-master, has its box already.
 std::vector<manifest::ManifestObject>
 withoutIdleStandIns(std::vector<manifest::ManifestObject> objects);
+// Whether a chart has nothing to run but one dependency, which is no store.
+bool onlyWrapsTool(const std::vector<manifest::ManifestObject>& objects);
 
 } // namespace maqueta::app

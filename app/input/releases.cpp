@@ -110,4 +110,26 @@ std::map<fs::path, std::vector<Release>> releasesOf(const std::vector<fs::path>&
     return releases;
 }
 
+std::string releaseAskedFor(const std::vector<manifest::ManifestObject>& chart,
+                            const std::set<std::string>& missing) {
+    constexpr std::string_view usual = "release-name";
+    std::set<std::string> releases;
+    for (const manifest::ManifestObject& object : chart) {
+        const api::ObjectId id = api::idOf(object.json);
+        if (id.kind != "Service" || !id.name.starts_with(usual)) continue;
+
+        // A store is often installed apart, and many programs have names with the other endings.
+        const std::string end = id.name.substr(usual.size());
+        if (!application::productIn(end).empty() || end.empty() ||
+            base::isListed(end, "-api -server -service"))
+            continue;
+
+        for (const std::string& name : missing)
+            if (name.ends_with(end)) releases.insert(name.substr(0, name.size() - end.size()));
+    }
+    return releases.size() == 1 && api::dns1123LabelErrors(*releases.begin()).empty()
+               ? *releases.begin()
+               : std::string();
+}
+
 } // namespace maqueta::app

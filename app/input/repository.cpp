@@ -1,6 +1,7 @@
 #include "app/input/repository.h"
 
 #include "api/view/manifests.h"
+#include "app/input/adapted_manifests.h"
 #include "app/input/folder_sources.h"
 #include "app/input/missing_charts.h"
 #include "app/input/side_folders.h"
@@ -47,6 +48,28 @@ std::set<std::string> workloadNamesIn(std::span<const ManifestSource> sources) {
             if (const api::ObjectId id = api::idOf(object.json); api::info(id.kind).hasPods())
                 names.insert(id.name);
     return names;
+}
+
+std::set<std::string> missingServicesIn(std::span<const ManifestSource> sources) {
+    std::vector<manifest::ManifestObject> objects;
+    for (const ManifestSource& source : sources)
+        objects.insert(objects.end(), source.objects.begin(), source.objects.end());
+
+    std::set<std::string> names;
+    const auto graph = graphOfObjects(objects);
+    for (const application::Problem& problem : graph->problems)
+        if (problem.kind == application::Problem::Kind::Service) names.insert(problem.target.name);
+
+    for (const application::Node& node : graph->nodes)
+        if (node.id.kind == "Service") names.erase(node.id.name); // It is in another namespace.
+    return names;
+}
+
+// A Component only changes the kustomization that lists it.
+bool isComponent(const std::filesystem::path& folder) {
+    const auto text =
+        platform::readPlainFile((folder / "kustomization.yaml").string(), largestTriedFile);
+    return text && ('\n' + *text).contains("\nkind: Component");
 }
 
 // Those are drawn as parts of the charts that depend on them.
@@ -104,6 +127,26 @@ public:
         }
     }
 
+    void renderAsAskedFor() {
+        const auto isUnnamed = [&](const ManifestSource& source) {
+            return source.isBuilt && !releases_.contains(source.path) &&
+                   manifest::folderKind(source.path) == manifest::FolderKind::HelmChart;
+        };
+        if (std::ranges::none_of(sources_, isUnnamed)) return;
+
+        const std::set<std::string> missing = missingServicesIn(sources_);
+        for (ManifestSource& source : sources_) {
+            const std::string name =
+                isUnnamed(source) ? releaseAskedFor(source.objects, missing) : "";
+            if (name.empty()) continue;
+
+            // The chart has given its warnings already.
+            const base::Warnings warnings = input_.warnings;
+            if (auto named = read_(source.path, {name})) source.objects = *std::move(named);
+            input_.warnings = warnings;
+        }
+    }
+
     std::vector<manifest::ManifestObject> choose(const std::filesystem::path& root,
                                                  const std::string& wanted) {
         for (const Variants& choice : chooseVariants(root, wanted, sources_)) tell(choice);
@@ -140,6 +183,7 @@ private:
 
     void buildFolders(std::vector<std::filesystem::path> folders) {
         eraseDependencies(folders);
+        std::erase_if(folders, isComponent);
 
         // Overlays repeat their base, so that one must not fall beyond the limit.
         std::ranges::stable_sort(folders, {},
@@ -241,7 +285,11 @@ private:
 
 bool mayHoldManifests(const std::filesystem::path& file) {
     const auto text = platform::readPlainFile(file.string(), largestTriedFile);
-    return !text || base::contains(base::toUtf8(*text), "apiVersion");
+    if (!text) return true;
+
+    // The settings of Skaffold, kind and Grafana have an API version too.
+    const std::string plain = base::toUtf8(*text);
+    return plain.contains("apiVersion") && plain.contains("metadata");
 }
 
 std::vector<manifest::ManifestObject> readRepository(const std::filesystem::path& root,
@@ -251,6 +299,7 @@ std::vector<manifest::ManifestObject> readRepository(const std::filesystem::path
     RepositoryReader reader(read, options, input);
     reader.readAll(files);
     reader.readUnbuilt();
+    reader.renderAsAskedFor();
     return reader.choose(root, options.variant);
 }
 

@@ -1,6 +1,7 @@
 #include "app/input/side_folders.h"
 
 #include "api/view/manifests.h"
+#include "app/input/missing_charts.h"
 #include "base/strings.h"
 
 #include <algorithm>
@@ -16,7 +17,7 @@ std::string addOnOf(const api::ObjectId& workload) {
     if (base::isListed(workload.ns,
                        "argocd cert-manager external-secrets flux-system ingress-nginx "
                        "istio-system jenkins kube-system kubernetes-dashboard local-path-storage "
-                       "metallb-system sealed-secrets sonarqube"))
+                       "metallb-system sealed-secrets sonarqube traefik"))
         return workload.ns;
 
     // A chart gets its namespace only when it is installed.
@@ -39,6 +40,7 @@ std::set<std::pair<std::string, std::string>> addOnsIn(const ManifestSource& sou
 // A source without workloads goes by its namespace.
 std::string addOnOf(const ManifestSource& source) {
     if (hasOwnWorkload(source)) return {};
+    if (onlyWrapsTool(source.objects)) return source.folder.filename().string();
 
     const auto names = addOnsIn(source);
     return names.empty() ? addOnOf(api::ObjectId{.ns = namespaceOf(source)})
@@ -112,7 +114,7 @@ Variants leaveOutAddOns(const Folder& root, const std::string& wanted,
         return choice;
 
     for (const ManifestSource* source : sources)
-        if (hasWorkload(*source) && !hasOwnWorkload(*source))
+        if ((hasWorkload(*source) && !hasOwnWorkload(*source)) || onlyWrapsTool(source->objects))
             choice.others.push_back(root / addOnOf(*source));
 
     const bool isWanted = base::isAmong(root / wanted, choice.others);

@@ -144,14 +144,15 @@ void addAttachableDisks(std::vector<manifest::ManifestObject>& objects) {
         const bool lacksClass = spec.is_object() && !spec.contains("storageClassName");
         if (id.kind != "PersistentVolumeClaim" || !shared.contains(id) || !lacksClass) continue;
 
-        object.json["spec"]["storageClassName"] = "shared-disk";
+        object.json["spec"]["storageClassName"] = std::string(classOfShares);
         object.text.clear();
         hasShare = true;
     }
-    if (hasShare) addStandIn({.kind = "StorageClass", .name = "shared-disk"}, {}, objects);
+    if (hasShare)
+        addStandIn({.kind = "StorageClass", .name = std::string(classOfShares)}, {}, objects);
 
     base::Json& disks =
-        addStandIn({.kind = "StorageClass", .name = "attachable-disk"}, {}, objects);
+        addStandIn({.kind = "StorageClass", .name = std::string(classOfDisks)}, {}, objects);
     disks["metadata"]["annotations"][defaultClassNote] = "true";
 }
 
@@ -175,6 +176,32 @@ void letNamedVolumesBind(std::vector<manifest::ManifestObject>& objects) {
             spec.erase("storageClassName");
         }
         object.text.clear();
+    }
+}
+
+// A Secret in a repository often lacks the keys that are really secret.
+void letPodsStartWithoutKeys(std::vector<manifest::ManifestObject>& objects) {
+    std::map<api::ObjectId, std::set<std::string>> keys;
+    for (const manifest::ManifestObject& object : objects)
+        for (const char* field : {"data", "stringData", "binaryData"})
+            for (const api::Located data = api::Located{object.json}.at(field);
+                 const auto& item : data.value.items())
+                keys[api::idOf(object.json)].insert(item.key());
+
+    for (manifest::ManifestObject& object : objects) {
+        std::vector<std::string> lacking;
+        for (const api::Reference& reference : api::referencesOf(object.json))
+            for (const api::Located& key : reference.keys)
+                if (reference.blocksStart() && !keys[reference.target].contains(key.text())) {
+                    lacking.push_back(reference.source.pointer);
+                    print(stderr, "%s %s lacks the key %s. Pods start without it.\n",
+                          reference.target.kind.c_str(), reference.target.name.c_str(),
+                          key.text().c_str());
+                }
+
+        for (const std::string& pointer : lacking)
+            object.json[base::Json::json_pointer(pointer)]["optional"] = true;
+        if (!lacking.empty()) object.text.clear();
     }
 }
 
@@ -291,6 +318,7 @@ std::vector<std::string> assumeWhatIsLacking(HeadlessPlan& plan) {
     moveLocalVolumes(plan);
 
     addStandIns(plan.toDraw);
+    letPodsStartWithoutKeys(plan.toDraw);
     addAttachableDisks(plan.toDraw);
 
     history::History history = triedOut(plan);

@@ -6,6 +6,9 @@
 
 namespace maqueta::app {
 
+// Claims that name no class get these.
+inline constexpr std::string_view classOfDisks = "attachable-disk", classOfShares = "shared-disk";
+
 // Adds empty Secrets, ConfigMaps, claims and storage classes in place of those that pods would wait
 // for. It changes none of the given objects.
 void addStandIns(std::vector<manifest::ManifestObject>& objects);

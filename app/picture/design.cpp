@@ -153,7 +153,8 @@ void warnOfUndefined(manifest::Review& review) {
              {{"kind", kind}, {"version", version}}}));
 }
 
-// Returns false if the object has no such field. `path` is as in "spec.containers[0].requests".
+// Returns false if the object has no such field. `path` is as in "spec.containers[0].requests". An
+// item of a list that has no other field becomes null.
 bool eraseField(base::Json& object, std::string_view path) {
     base::Json::json_pointer pointer;
     for (const std::string_view step : base::wordsOf(path, ".[]")) pointer /= std::string(step);
@@ -161,7 +162,19 @@ bool eraseField(base::Json& object, std::string_view path) {
 
     // An unknown field may itself be called "containers[0]".
     base::Json& holder = object[pointer.parent_pointer()];
-    return holder.is_object() && holder.erase(pointer.back()) > 0;
+    if (!holder.is_object() || holder.erase(pointer.back()) == 0) return false;
+
+    // An empty rule of a NetworkPolicy has a meaning.
+    if (holder.empty() && path.contains("ontainers[") &&
+        path.substr(0, path.rfind('.')).ends_with(']'))
+        holder = nullptr;
+    return true;
+}
+
+void eraseNullItems(base::Json& value) {
+    if (value.is_array()) std::erase(value.get_ref<base::Json::array_t&>(), nullptr);
+    if (value.is_structured())
+        for (base::Json& part : value) eraseNullItems(part);
 }
 
 // Helm and older kubectls pass over such fields, so many manifests have one. Returns the refusals
@@ -184,6 +197,7 @@ base::Warnings dropUnknownFields(std::vector<manifest::ManifestObject>& objects,
                 eraseField(object->json, base::cut(message.substr(at + mark.size()), '"').first);
         if (!hasChanged) continue;
 
+        eraseNullItems(object->json);
         object->text.clear();
         mended.push_back(review.refused[i]);
     }

@@ -46,8 +46,9 @@ Draws a cluster at one moment of its run, or the application that its manifests 
   --at LENGTH     how long to run before drawing, such as 90s or 5m (default: 5m; a FILE without
                   --apply or --script stays at its saved time)
   --lose NAME     then cut the power of this machine. --lose worker takes the worker with the most
-                  pods. A picture shows one minute later. An animation tells the whole story. If a
-                  workload cannot recover without the machine, its power returns after 8 minutes
+                  pods, monitors apart. A picture shows one minute later. An animation tells the
+                  whole story. If a workload cannot recover without the machine, its power returns
+                  after 8 minutes
   --variant NAME  of several folders, files or namespaces below --apply that define the same
                   workloads, or that hold different applications, take this one
   --no-search     do not search the files in the folders of --apply for calls

@@ -6,6 +6,7 @@
 #include "app/picture/assumptions.h"
 #include "app/picture/design.h"
 #include "app/picture/export_remarks.h"
+#include "application/figure/tiers.h"
 #include "base/strings.h"
 #include "story/workload_pods.h"
 
@@ -16,6 +17,14 @@ namespace {
 
 // A figure of more has room only for names, so running their pods would be in vain.
 constexpr std::ptrdiff_t mostWorkloadsWithState = 300;
+
+void tellOfStandIn(const api::ObjectId& id) {
+    if (id.name == classOfDisks)
+        tellLines("Claims get a cloud's disks, which can follow a pod to another worker.");
+    else if (id.name != classOfShares)
+        print(stderr, "The manifests lack the %s %s. The diagram is drawn as if it were there.\n",
+              id.kind.c_str(), id.name.c_str());
+}
 
 // One faulty file must not cost a whole repository its picture.
 base::Status adaptPlan(HeadlessPlan& plan, const ExportRun& run, bool isRepository) {
@@ -38,10 +47,7 @@ base::Status adaptPlan(HeadlessPlan& plan, const ExportRun& run, bool isReposito
     };
     plan.review.isDesign = run.isDesign && std::ranges::none_of(plan.review.accepted, isExample);
     for (const manifest::ReviewedObject& object : plan.review.accepted)
-        if (const api::ObjectId id = api::idOf(object.manifest.json); object.isStandIn())
-            print(stderr,
-                  "The manifests lack the %s %s. The diagram is drawn as if it were there.\n",
-                  id.kind.c_str(), id.name.c_str());
+        if (object.isStandIn()) tellOfStandIn(api::idOf(object.manifest.json));
     return {};
 }
 
@@ -140,12 +146,21 @@ void keepOneControlPlane(cluster::Topology& topology) {
     });
 }
 
+// Nobody misses a monitor for a few minutes.
+std::ptrdiff_t programPodsOn(const cluster::Picture& now, const cluster::MachinePicture& machine) {
+    return std::ranges::count_if(now.pods, [&](const cluster::PodPicture& pod) {
+        return now.machineAt(pod.machine) == &machine && pod.look == cluster::PodLook::Ready &&
+               !cluster::runsOnEachNode(pod.workloadKind) &&
+               !application::namesMonitor(pod.workload);
+    });
+}
+
 std::string busiestWorkerOf(const cluster::Picture& now) {
     const auto busiest =
         std::ranges::max_element(now.machines, {}, [&](const cluster::MachinePicture& machine) {
             const bool isWorker = machine.spec.role == cluster::Role::Worker;
-            return std::pair(machine.on && machine.spec.isNode(),
-                             2 * story::podsOn(now, machine) + int(isWorker));
+            return std::tuple(machine.on && machine.spec.isNode(), programPodsOn(now, machine),
+                              story::podsOn(now, machine), isWorker);
         });
     return busiest->spec.name;
 }

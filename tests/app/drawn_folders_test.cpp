@@ -256,6 +256,88 @@ private Q_SLOTS:
         QVERIFY(read("wrong.svg").contains("3 more problems"));
     }
 
+    void aChartGetsTheReleaseThatAddressesAskFor() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        writeChart("toll/booth", workload("'{{ .Release.Name }}-booth'", "example/booth"));
+        writeIn("toll/k8s/all.yaml", workload("road", {}, variable("URL", "http://north-booth")));
+
+        draw("--apply toll --no-state --to toll.json");
+        QCOMPARE(callsIn("toll.json"), "road>north-booth");
+    }
+
+    void sourcesMayNameTheReleaseOfAChart() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        writeChart("park/helm", workload("release-name-pages") + workload("release-name-places"));
+        writeIn("park/pages/nginx.conf", "proxy_pass http://city-places:80;\n");
+
+        draw("--apply park --no-state --to park.json");
+        QCOMPARE(callsIn("park.json"),
+                 "release-name-pages>release-name-places?@pages/nginx.conf:1");
+    }
+
+    void aChartsOwnChecksDoNotStopItsFigure() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        writeChart("strict", "{{- fail (printf \"no %s\" \"operator\") }}\n"
+                             "{{ \"no key\" | fail }}\n" +
+                                 workload("web"));
+
+        QCOMPARE(draw("--apply strict --no-state --to strict.json").status, 0);
+        QVERIFY(read("strict.json").contains("/web"));
+    }
+
+    void aLinkThatLeavesAChartIsLeftOut() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        writeChart("farm/chart", workload("web", {}, variable("A", "{{ .Files.Get \"own\" }}")));
+        writeIn("farm/own.txt", "private");
+        QVERIFY(QFile::link("../own.txt", folder_.filePath("farm/chart/own")));
+
+        QVERIFY(run("--apply farm --to farm.yaml").errors.contains("warning: this link leaves"));
+        QVERIFY(read("farm.yaml").contains("web") && !read("farm.yaml").contains("private"));
+    }
+
+    void aChartThatOnlyInstallsAToolGetsNoBox() {
+        if (QStandardPaths::findExecutable("helm").isEmpty()) QSKIP("there is no helm");
+        writeChart("bank/safe", "", ", dependencies: [{name: vault, version: 1.0.0}]");
+        writeIn("bank/k8s/all.yaml", workload("web"));
+
+        draw("--apply bank --no-state --to bank.json");
+        QVERIFY(read("bank.json").contains("/web") && !read("bank.json").contains("vault"));
+    }
+
+    void aComponentIsNotBuiltAlone() {
+        writeIn("kiln/k8s/all.yaml", workload("web"));
+        writeIn("kiln/extra/all.yaml", workload("fan"));
+        writeIn("kiln/extra/kustomization.yaml", "apiVersion: kustomize.config.k8s.io/v1alpha1\n"
+                                                 "kind: Component\nresources: [all.yaml]\n");
+
+        draw("--apply kiln --no-state --to kiln.json");
+        QVERIFY(read("kiln.json").contains("/web") && !read("kiln.json").contains("/fan"));
+    }
+
+    void aMisplacedVariableDoesNotKeepItsPodsFromRunning() {
+        write("slip.yaml", workload("web", {}, "envFrom: [{name: A, value: b}],"));
+
+        QCOMPARE(draw("--apply slip.yaml --lose worker --to slip.html").status, 0);
+    }
+
+    void aKeyThatASecretLacksDoesNotKeepPodsFromRunning() {
+        write(
+            "keys.yaml",
+            workload("web", {}, "env: [{name: A, valueFrom: {secretKeyRef: {name: s, key: a}}}],") +
+                "---\n{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {b: c}}");
+
+        const Ending ending = draw("--apply keys.yaml --lose worker --to keys.html");
+        QVERIFY(ending.status == 0 && ending.errors.contains("Secret s lacks the key a"));
+        QVERIFY(!ending.errors.contains("without state"));
+    }
+
+    void objectsWithoutBoxesAreNoApplication() {
+        write("tool.yaml", "{apiVersion: example.org/v1, kind: Setting, metadata: {name: a}}");
+
+        const Ending ending = draw("--apply tool.yaml --to tool.png");
+        QVERIFY(ending.status == 1 && ending.errors.contains("there is no application to draw"));
+    }
+
     void podsOnALostControlPlaneAreReplacedToo() {
         write("top.yaml", workload("web", {}, {},
                                    "nodeSelector: {node-role.kubernetes.io/control-plane: ''}, "

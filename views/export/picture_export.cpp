@@ -83,11 +83,15 @@ QString whyNoPixels(const Frame& frame, const PictureOptions& options) {
 }
 
 QString whyEmpty(const Frame& frame, const PictureOptions& options) {
-    const auto& graph = frame.figureApplication();
-    const bool hasObjects = graph && (!graph->nodes.empty() || !graph->others.empty());
-    if (options.subject != cluster::Subject::Application || hasObjects ||
-        !frame.options().notes.empty())
+    if (options.subject != cluster::Subject::Application || !frame.options().notes.empty())
         return {};
+
+    // Only some objects of other kinds get a box.
+    const auto& graph = frame.figureApplication();
+    const auto drawsOthers = [&] {
+        return !options.isPaperBoard() || !figureFrame(frame, options).application->nodes.empty();
+    };
+    if (graph && (!graph->nodes.empty() || (!graph->others.empty() && drawsOthers()))) return {};
     return ExportText::tr("there is no application to draw");
 }
 
