@@ -27,11 +27,27 @@ private Q_SLOTS:
         QCOMPARE(callsIn("market.json"), "mail>stock till>stock");
     }
 
-    void aFrameworkMaySpellTheVariableAnotherWay() {
-        writeMarket("@Value(\"${stock.url}\") String address;\n");
+    void aFrameworkMayReadTheVariableForAProgramThatKnowsItsTarget() {
+        for (const char* code :
+             {"@Value(\"${stock.url}\") String address;", "class StockClient { String url; }",
+              "@ConfigurationProperties(prefix = \"stock\")\nrecord Settings(String url) {}"}) {
+            writeMarket(code);
 
-        draw("--apply market --no-state --to market.json");
-        QCOMPARE(callsIn("market.json"), "mail>stock till>stock");
+            draw("--apply market --no-state --to market.json");
+            QCOMPARE(callsIn("market.json"), "mail>stock till>stock");
+        }
+    }
+
+    void aFrameworkMayReadAVariableThatIsNamedAfterIt() {
+        const QByteArray knowsBus = variable("CELERY_BROKER_URL", "amqp://bus:80");
+        writeIn("mill/k8s/all.yaml", workload("grind", {}, knowsBus) +
+                                         workload("sacks", {}, knowsBus) +
+                                         workload("bus", "rabbitmq"));
+        writeIn("mill/grind/main.py", "get('CELERY_BROKER_URL')\n");
+        writeIn("mill/sacks/main.py", "tasks = Celery()\n");
+
+        draw("--apply mill --no-state --to mill.json");
+        QCOMPARE(callsIn("mill.json"), "grind>bus sacks>bus");
     }
 
     void commonCodeMayReadTheVariableForAll() {

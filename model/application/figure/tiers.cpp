@@ -19,10 +19,10 @@ constexpr RoleRow roleTable[] = {
     {Role::Store,
      "azure-sql-edge cassandra chroma clickhouse clickhouse-server cockroach cockroachlabs "
      "couchbase couchdb dynamodb-local elasticsearch etcd eventstore influxdb mariadb "
-     "mariadb-galera memcached minio mongo "
+     "mariadb-galera meilisearch memcached minio mongo "
      "mongodb mssql/server mssql-server-linux mysql mysql-server neo4j opensearch percona pgvector "
      "postgis postgres postgresql qdrant redis redis-cluster redis-stack redis-stack-server "
-     "rustfs s3 solr "
+     "rustfs s3 solr surrealdb "
      "timescaledb valkey weaviate zookeeper cp-zookeeper",
      "bolt mariadb mongodb mysql neo4j postgres postgresql redis rediss sqlserver",
      "1433 1521 2181 2379 3306 5432 5984 6379 7687 9042 11211 26257 27017"},

@@ -39,6 +39,14 @@ bool leadsTo(const std::string& key, const std::string& value, const ObjectId& t
                                });
 }
 
+void addTraces(std::string_view name, std::set<std::string>& traces) {
+    const std::string lower = base::lowerCase(name);
+    for (const std::string_view word : base::wordsOf(lower, "_-."))
+        if (!finding::namesServer(word) &&
+            !base::isListed(word, "app base bootstrap data name release services spring"))
+            traces.insert(stemOfName(word));
+}
+
 } // namespace
 
 UnreadVariables::UnreadVariables(const Graph& graph, const GivenSettings& given) : given_(given) {
@@ -66,8 +74,11 @@ void UnreadVariables::noteCall(FoundCall call, std::string_view product) {
         if ((product.empty() && namesStore(key)) || !leadsTo(key, value, call.to)) continue;
 
         keys.push_back(key);
-        shared_[key].product = product;
-        shared_[key].takers.insert(call.from);
+        Shared& variable = shared_[key];
+        variable.product = product;
+        variable.takers.insert(call.from);
+        addTraces(key, variable.traces);
+        if (product.empty()) addTraces(call.to.name, variable.traces);
     }
 
     call.isUnread = true;
@@ -79,10 +90,13 @@ void UnreadVariables::readSource(const ObjectId& owner, std::string_view text) {
     if (shared_.empty()) return;
 
     const std::string letters = lettersOfName(text);
-    for (auto& [key, variable] : shared_)
-        if (letters.contains(lettersOfName(key)) ||
-            (!variable.product.empty() && letters.contains(variable.product)))
+    const auto isThere = [&](std::string_view word) { return letters.contains(word); };
+    for (auto& [key, variable] : shared_) {
+        if (isThere(lettersOfName(key)) || (!variable.product.empty() && isThere(variable.product)))
             variable.readers.insert(owner);
+        if (variable.traces.empty() || std::ranges::any_of(variable.traces, isThere))
+            variable.haveTraces.insert(owner);
+    }
 }
 
 void UnreadVariables::noteClient(const ObjectId& owner, std::string_view product) {
@@ -101,11 +115,15 @@ bool UnreadVariables::isUnread(const std::string& variable, const ObjectId& call
     const auto found = shared_.find(variable);
     if (found == shared_.end() || found->second.readers.empty()) return false;
 
+    const Shared& shared = found->second;
+    const auto mayRead = [&](const ObjectId& id) {
+        return shared.readers.contains(id) || shared.haveTraces.contains(id);
+    };
+    if (mayRead(caller) || std::ranges::any_of(names.twinsOf(caller), mayRead)) return false;
+
     // Code that seems to be of a workload without this variable may be anyone's.
-    const std::vector<ObjectId> twins = names.twinsOf(caller);
-    return std::ranges::all_of(found->second.readers, [&](const ObjectId& reader) {
-        return reader != caller && !base::isAmong(reader, twins) &&
-               given_.valueOf(reader, variable);
+    return std::ranges::all_of(shared.readers, [&](const ObjectId& reader) {
+        return given_.valueOf(reader, variable) != nullptr;
     });
 }
 

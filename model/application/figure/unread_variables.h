@@ -1,5 +1,5 @@
 // People copy one list of addresses into each manifest. Where the sources of some programs name
-// such a variable, a program whose sources do not makes no call with it.
+// such a variable, a program whose sources have no trace of it or of its target makes no such call.
 #pragma once
 
 #include "application/figure/given_settings.h"
@@ -26,7 +26,9 @@ private:
     // A variable that several workloads get.
     struct Shared {
         std::string_view product; // Of its queue or cache. Whoever names that reads the variable.
+        std::set<std::string> traces; // The telling words of its name and of its targets'.
         std::set<ObjectId> takers, readers;
+        std::set<ObjectId> haveTraces; // A framework may read the variable for them.
     };
 
     void noteCall(FoundCall call, std::string_view product);
