@@ -236,6 +236,13 @@ void searchFolders(const std::vector<fs::path>& paths, const Objects& objects,
     }
 }
 
+InputOptions optionsWithin(const fs::path& root, const Release& release, InputOptions options) {
+    options.root = root.string();
+    if (!release.name.empty()) options.release = release.name;
+    if (!release.values.empty()) options.values = {release.values.string()};
+    return options;
+}
+
 base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputOptions& options,
                                 const std::stop_token& stop, const platform::HearErrors& hear,
                                 ManifestInput& input) {
@@ -252,14 +259,10 @@ base::Result<Objects> readPaths(const std::vector<fs::path>& paths, const InputO
                 return kept.error();
 
         const auto read = [&](const fs::path& part, const Release& release) {
-            InputOptions within = options;
-            within.root = path.string();
-            if (!release.name.empty()) within.release = release.name;
-            if (!release.values.empty()) within.values = {release.values.string()};
-
             // What a folder that nobody has named fails with, becomes a warning.
             const platform::HearErrors deaf = [](const std::string&) {};
-            return readPath(part, within, stop, part == path ? hear : deaf, input);
+            return readPath(part, optionsWithin(path, release, options), stop,
+                            part == path ? hear : deaf, input);
         };
         base::Result<Objects> objects = readAdapted(path, options, read, input);
         // A pattern such as *.yaml also brings a chart's values.

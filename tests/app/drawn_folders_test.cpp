@@ -326,7 +326,7 @@ private Q_SLOTS:
             workload("web", {}, "env: [{name: A, valueFrom: {secretKeyRef: {name: s, key: a}}}],") +
                 "---\n{apiVersion: v1, kind: Secret, metadata: {name: s}, stringData: {b: c}}");
 
-        const Ending ending = draw("--apply keys.yaml --lose worker --to keys.html");
+        const auto ending = draw("--apply keys.yaml --lose worker --to keys.html");
         QVERIFY(ending.status == 0 && ending.errors.contains("Secret s lacks the key a"));
         QVERIFY(!ending.errors.contains("without state"));
     }
@@ -334,7 +334,7 @@ private Q_SLOTS:
     void objectsWithoutBoxesAreNoApplication() {
         write("tool.yaml", "{apiVersion: example.org/v1, kind: Setting, metadata: {name: a}}");
 
-        const Ending ending = draw("--apply tool.yaml --to tool.png");
+        const auto ending = draw("--apply tool.yaml --to tool.png");
         QVERIFY(ending.status == 1 && ending.errors.contains("there is no application to draw"));
     }
 

@@ -220,8 +220,7 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
     for (const std::string_view whole : base::split(text, '\n')) {
         const std::string_view line = base::trimmed(whole);
         ++find.line;
-        isInOrigins =
-            isInOrigins ? line.find_first_of("])") == line.npos : beginsListOfOrigins(line);
+        isInOrigins = isInListOfOrigins(line, isInOrigins);
         if (line.empty() || isCommentLine(line) || isInOrigins) continue;
 
         const auto indent = std::size_t(line.data() - whole.data());
@@ -234,11 +233,18 @@ void CallSearch::readText(std::string_view text, FoundCall find) {
         if (dependsOnIndent && !find.from.empty()) readDependency(line, find);
         if (line == "depends_on:") dependsOnIndent = indent;
 
-        if (hasOwner && !isShellScript(find.file)) readVariables(line, find);
         if (dependsOnIndent) shared_.noteInCompose(find.from);
-        if (!hasOwner || !isUnusedDefault(line, before, find.from)) readLine(line, find);
-        before = line;
+        if (hasOwner)
+            readOwnLine(line, std::exchange(before, line), find);
+        else
+            readLine(line, find);
     }
+}
+
+void CallSearch::readOwnLine(std::string_view line, std::string_view before,
+                             const FoundCall& find) {
+    if (!isShellScript(find.file)) readVariables(line, find);
+    if (!isUnusedDefault(line, before, find.from)) readLine(line, find);
 }
 
 // The code falls back on localhost where a variable is not set, which may stand a line above.

@@ -52,6 +52,7 @@ private:
     ObjectId serviceAt(std::string_view host, const ObjectId& caller) const;
     ObjectId workloadAt(std::string_view host, std::int32_t port, const ObjectId& caller);
     ObjectId listenerAt(std::int32_t port, bool isLocal, const ObjectId& caller);
+    void readOwnLine(std::string_view line, std::string_view before, const FoundCall& find);
     void readLine(std::string_view line, FoundCall find);
     void readHost(std::string_view host, std::string_view before, std::string_view after,
                   FoundCall find);

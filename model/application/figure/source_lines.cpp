@@ -153,7 +153,8 @@ bool isOfProbeOrCors(std::string_view line) {
 }
 
 // Such a list may have an address on each of its lines.
-bool beginsListOfOrigins(std::string_view line) {
+bool isInListOfOrigins(std::string_view line, bool hasBegun) {
+    if (hasBegun) return line.find_first_of("])") == line.npos;
     return (line.ends_with('[') || line.ends_with('(')) && base::lowerCase(line).contains("origin");
 }
 

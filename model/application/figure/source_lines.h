@@ -39,7 +39,7 @@ std::string keyOfLine(std::string_view line);
 
 // A search passes over such lines and files, or reads them in another way.
 bool isOfProbeOrCors(std::string_view line);
-bool beginsListOfOrigins(std::string_view line);
+bool isInListOfOrigins(std::string_view line, bool hasBegun);
 bool namesFeignClient(std::string_view before);
 bool isComposeFile(std::string_view text);
 bool mayBeServed(std::string_view path);

@@ -17,6 +17,12 @@ bool isAboutClients(std::string_view name) {
     return name.contains("client-service") || name.contains("client-api");
 }
 
+// Returns "sample-web" of "sample-web.env", and all of ".env.web". Other files give nothing.
+std::string_view nameOfEnvFile(std::string_view file) {
+    if (file.starts_with(".env.")) return file;
+    return file.ends_with(".env") ? base::cut(file, '.').first : std::string_view();
+}
+
 // "a-b-c" adds "b-c" and "c".
 void addEndsOf(std::string_view name, std::vector<std::string_view>& names) {
     while (name.find_first_of("-_.") != name.npos) {
@@ -93,12 +99,7 @@ WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {
 
         workloads.push_back(&node);
         add(node.id.name, node.id);
-        if (node.id.name.contains("nginx")) add("nginx", node.id, 2);
-        if (base::isListed(stemOfName(node.id.name), "apigateway gateway"))
-            for (const char* name : {"gateway", "api-gateway"}) add(name, node.id, 2);
-        for (const std::string_view word : base::wordsOf(node.id.name, "-"))
-            if (word == "be" || word == "fe")
-                add(word == "be" ? "backend" : "frontend", node.id, 2);
+        addNamesOfRole(node);
         if (!isKnownStore(node) && !isImageOfStore(node.as<Workload>()->mainImage))
             tables_[1][stemOfName(imageNameOf(*node.as<Workload>()))].insert(node.id);
     }
@@ -108,6 +109,14 @@ WorkloadNames::WorkloadNames(const Graph& graph, Stores stores) {
             add(edge.from.name, edge.to);
     addShortNames(workloads);
     addPrograms(workloads);
+}
+
+void WorkloadNames::addNamesOfRole(const Node& node) {
+    if (node.id.name.contains("nginx")) add("nginx", node.id, 2);
+    if (base::isListed(stemOfName(node.id.name), "apigateway gateway"))
+        for (const char* name : {"gateway", "api-gateway"}) add(name, node.id, 2);
+    for (const std::string_view word : base::wordsOf(node.id.name, "-"))
+        if (word == "be" || word == "fe") add(word == "be" ? "backend" : "frontend", node.id, 2);
 }
 
 void WorkloadNames::addPrograms(const std::vector<const Node*>& workloads) {
@@ -215,9 +224,7 @@ ObjectId WorkloadNames::ownerOf(std::string_view path) const {
 
     // Folders may begin with the application's name, as "shop-app-billing" and "Shop.Billing" do.
     for (std::size_t i = 0; i < folders; ++i) addEndsOf(names[i], names);
-    if (const std::string_view file = path.substr(path.rfind('/') + 1);
-        file.ends_with(".env") || file.starts_with(".env."))
-        addEndsOf(file.starts_with('.') ? file : names[folders + 1], names);
+    addEndsOf(nameOfEnvFile(names[folders]), names);
 
     for (const std::string_view name : names)
         if (ObjectId owner = lookUp(name, true); !owner.empty()) {

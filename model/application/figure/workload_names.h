@@ -43,6 +43,7 @@ public:
 
 private:
     void add(std::string_view name, const ObjectId& workload, std::size_t firstTable = 0);
+    void addNamesOfRole(const Node& node);
     void addShortNames(const std::vector<const Node*>& workloads);
     void addPrograms(const std::vector<const Node*>& workloads);
     ObjectId lookUp(std::string_view name, bool takesTwins) const;

@@ -32,16 +32,16 @@ std::string& shownNameOf(FigurePart& part) {
 
 // Nobody has chosen the name under which a chart is rendered, and "web-release-web" repeats itself.
 void dropReleaseName(FigureParts& figure) {
-    constexpr std::string_view release = "release-name-";
+    constexpr std::string_view release = "release-name-", within = "-release-";
     std::set<std::pair<FigurePart::Role, std::string>> taken;
     for (FigurePart& part : figure.parts) taken.emplace(part.role, shownNameOf(part));
 
     for (FigurePart& part : figure.parts) {
         std::string& name = shownNameOf(part);
         std::string rest = name.starts_with(release) ? name.substr(release.size()) : name;
-        if (const std::string own = name.substr(0, name.find("-release-"));
-            name == own + "-release-" + own)
-            rest = own;
+        if (const std::size_t at = name.find(within);
+            at != name.npos && name.substr(at + within.size()) == name.substr(0, at))
+            rest = name.substr(0, at);
         if (!taken.contains({part.role, rest})) name = std::move(rest);
     }
 }
