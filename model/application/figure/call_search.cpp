@@ -18,8 +18,8 @@ bool isDashboard(const Node& node) {
     return isMonitor(node) && (node.id.name.contains("grafana") || node.id.name.contains("kibana"));
 }
 
-bool isLocalHost(std::string_view host) {
-    return host == "localhost" || host == "127.0.0.1";
+bool isPartOfProgram(std::string_view path) {
+    return isProgramCode(path) || listsLibraries(path);
 }
 
 // A router calls for visitors, and is named after its target.
@@ -64,37 +64,6 @@ void CallSearch::noteSelected(const Edge& edge) {
         if (port.nodePort != 0) nodePorts_[port.nodePort] = edge.to;
 }
 
-// The release "shop" of a chart has "shop-web", which is rendered as "release-name-web".
-std::string CallSearch::withoutRelease(std::string name) const {
-    if (services_.contains(name) || !name.contains('-') || !names_.named(name).empty()) return name;
-
-    for (std::string_view rest = base::cut(name, '-').second; !rest.empty();
-         rest = base::cut(rest, '-').second) {
-        if (rest.contains('-') && services_.contains(rest)) return std::string(rest);
-
-        std::string rendered = "release-name-" + std::string(rest);
-        if (services_.contains(rendered) && !base::isListed(rest, "api server service"))
-            return rendered;
-    }
-    return name;
-}
-
-ObjectId CallSearch::serviceAt(std::string_view host, const ObjectId& caller) const {
-    const auto [written, domain] = base::cut(host, '.');
-    const std::string name =
-        withoutRelease(base::replaced(written, "_", "-")); // As Compose has it.
-    ObjectId found;
-    for (auto [at, end] = services_.equal_range(name); at != end; ++at) {
-        const ObjectId& service = at->second;
-        // Manifests often get their namespace only when they are applied.
-        const bool mayBeIt =
-            domain.empty() || domain == service.ns || base::contains(domain, ".svc");
-        const std::string_view ns = domain.empty() ? caller.ns : base::cut(domain, '.').first;
-        if (mayBeIt && (found.empty() || service.ns == ns)) found = service;
-    }
-    return found;
-}
-
 // Returns the workload whose file it is, or an empty id.
 ObjectId CallSearch::ownerOf(const std::string& path, std::string_view text) const {
     if (isComposeFile(text)) return {};
@@ -107,34 +76,44 @@ ObjectId CallSearch::ownerOf(const std::string& path, std::string_view text) con
     if (const std::vector<std::string_view> names = base::split(path, '/'); holdsChartValues(path))
         return names.size() > 2 ? names_.named(names[names.size() - 2]) : ObjectId();
 
-    const bool isBuiltIn = isProgramCode(path) || listsLibraries(path) || configuresProxy(path);
+    const bool isBuiltIn = isPartOfProgram(path) || configuresProxy(path);
     const ObjectId owner = isBuiltIn ? folders_.ownerOf(path) : names_.ownerOf(path);
     return owner.name.contains("config") && mayBeServed(path) ? ObjectId() : owner;
 }
 
 void CallSearch::read(const std::string& path, std::string_view text) {
-    const bool isManifest = text.contains("apiVersion:") && text.contains("\nmetadata:");
-    const bool isOfProgram = isProgramCode(path) || listsLibraries(path);
-
     FoundCall find{ownerOf(path, text), {}, path};
     if (isProgramCode(path)) haveOwnCode_.insert(find.from);
-    if (find.from.empty() && isOfProgram && !path.contains("/helm/"))
+
+    // A script in a chart's folder is a tool, and no part of the program.
+    if (find.from.empty() && isPartOfProgram(path) && !path.contains("/helm/"))
         find.from = names_.onlyProgram();
     if (given_.hasFile(find.from, path.substr(path.rfind('/') + 1))) return;
 
-    if (isManifest)
-        unread_.readManifest(text);
-    else if (isOfProgram || (!find.from.empty() && !isExampleOfVariables(path)))
+    const bool isManifest = text.contains("apiVersion:") && text.contains("\nmetadata:");
+    isManifest ? readManifest(text, find) : readSource(text, find);
+}
+
+void CallSearch::readManifest(std::string_view text, const FoundCall& find) {
+    unread_.readManifest(text);
+    readCustomObjects(text, find);
+
+    const bool hasSettings = text.contains("\ndata:") || text.contains("\nstringData:");
+    if (hasSettings && !given_.missingKeys().empty()) readMissingKeys(text, find);
+}
+
+void CallSearch::readSource(std::string_view text, const FoundCall& find) {
+    const std::string& path = find.file;
+    const bool hasOwner = !find.from.empty();
+    if (isPartOfProgram(path) || (hasOwner && !isExampleOfVariables(path)))
         unread_.readSource(find.from, text);
 
     if (listsLibraries(path)) readLibraries(text, find);
-    if (isProgramCode(path) && find.from.empty()) shared_.readCommonCode(text, find);
-    if (!isManifest && !find.from.empty() && !isShellScript(path))
+    if (!hasOwner && isProgramCode(path)) shared_.readCommonCode(text, find);
+    if (hasOwner && !isShellScript(path))
         for (FoundCall& call : shared_.callsIn(text, find)) add(std::move(call));
 
-    isManifest ? readCustomObjects(text, find) : readText(text, find);
-    const bool hasSettings = text.contains("\ndata:") || text.contains("\nstringData:");
-    if (isManifest && hasSettings && !given_.missingKeys().empty()) readMissingKeys(text, find);
+    readText(text, find);
 }
 
 // A Secret is often kept out of the manifests, and an example of it lies beside them.
@@ -247,135 +226,6 @@ void CallSearch::readOwnLine(std::string_view line, std::string_view before,
     if (!isUnusedDefault(line, before, find.from)) readLine(line, find);
 }
 
-// The code falls back on localhost where a variable is not set, which may stand a line above.
-bool CallSearch::isUnusedDefault(std::string_view line, std::string_view before,
-                                 const ObjectId& caller) const {
-    if (!line.contains("localhost")) return false;
-
-    std::vector<std::string_view> variables = variablesIn(line);
-    if (variables.empty() && !before.empty() && base::contains("?|(", before.back()))
-        variables = variablesIn(before);
-    return std::ranges::any_of(variables, [&](std::string_view name) {
-        const std::string* value = given_.valueOf(caller, std::string(name));
-        return value && finding::namesServer(name) && !value->contains("localhost");
-    });
-}
-
-// A developer's computer and a Compose file have other names for the same servers.
-ObjectId CallSearch::workloadAt(std::string_view host, std::int32_t port, const ObjectId& caller) {
-    if (const auto open = nodePorts_.find(port); open != nodePorts_.end())
-        return runsInBrowser(*graph_.find(caller)) ? open->second : ObjectId();
-
-    const bool isLocal = isLocalHost(host);
-    if (host.ends_with('.') || host.contains(".svc")) host = base::cut(host, '.').first;
-    if (!isLocal && host.contains('.')) return {};
-
-    const ObjectId named = isLocal ? ObjectId() : names_.named(host);
-    if (named.empty()) return listenerAt(port, isLocal, caller);
-    return named.kind.ends_with("Job") ? ObjectId() : named;
-}
-
-// A browser reaches a workload at localhost through a node port, or a forwarded one.
-void CallSearch::readAddressesForBrowsers() {
-    constexpr std::string_view local = "//localhost";
-    for (const Node& node : graph_.nodes)
-        for (const auto& [key, value] : given_.valuesOf(node.id)) {
-            if (!value.contains(local) || !finding::isBuiltIntoPages(key)) continue;
-
-            const std::int32_t port = portAtStartOf(value.substr(value.find(local) + local.size()));
-            const std::set<ObjectId> servers =
-                nodePorts_.contains(port) ? std::set{nodePorts_.at(port)} : listeners_[port];
-            if (port != 0 && servers.size() == 1 &&
-                (runsInBrowser(node) || mayHavePages(node.id.name)))
-                add({.from = node.id, .to = *servers.begin(), .key = key, .isAddress = true});
-        }
-}
-
-// Returns the only workload that listens on the port, if the caller likely means it.
-ObjectId CallSearch::listenerAt(std::int32_t port, bool isLocal, const ObjectId& caller) {
-    // A page does not call the server that it came from by its port.
-    std::set<ObjectId> listeners = listeners_[port];
-    if (runsInBrowser(*graph_.find(caller))) listeners.erase(caller);
-    if (port == 0 || listeners.size() != 1) return {};
-
-    const ObjectId& server = *listeners.begin();
-    if (server.ns != caller.ns) return {};
-    if (const Node& store = *graph_.find(server); isKnownStore(store))
-        return hasOtherServer(caller, store) ? ObjectId() : server;
-
-    if (isRegistry(*graph_.find(server))) return server;
-
-    // A port alone is weak evidence, so it only connects what nothing else does.
-    const auto isOfProgram = [&](const auto& call) {
-        return call.second == server && !isMonitor(*graph_.find(call.first));
-    };
-    const bool isConnected = runsInBrowser(*graph_.find(caller))
-                                 ? callsAny(caller)
-                                 : std::ranges::any_of(certainCalls_, isOfProgram);
-    const bool hasPages = mayHavePages(server.name) || isMonitor(*graph_.find(server));
-    return isLocal && !isConnected && !hasPages ? server : ObjectId();
-}
-
-void CallSearch::readLine(std::string_view line, FoundCall find) {
-    constexpr std::size_t longestLine = 2000, reach = 60;
-    if (line.size() > longestLine || isOfProbeOrCors(line)) return;
-    if (!find.from.empty() && line.contains("://") && !holdsChartValues(find.file))
-        readOutside(line, find);
-
-    const std::string lower = base::lowerCase(line);
-    const std::string_view text = lower;
-    for (std::size_t begin = 0, end = 0; begin < text.size(); begin = ++end) {
-        if (text[begin] == '-') continue; // As in ${HOST:-db}.
-        while (end < text.size() && isHostLetter(text[end])) ++end;
-
-        const std::string_view word = text.substr(begin, end - begin);
-        const std::size_t first = begin - std::min(begin, reach);
-        const std::string_view before = text.substr(first, begin - first);
-        const std::string_view after = text.substr(end, reach);
-        const bool mayBeHost = before.ends_with("://") || portAtStartOf(after) != 0 ||
-                               namesFeignClient(before) ||
-                               services_.contains(base::cut(word, '.').first) ||
-                               !folders_.productOfService(word).empty();
-        if (word.empty() || !mayBeHost) continue;
-
-        find.key = line.find_first_of("=:") < begin ? keyOfLine(line) : std::string();
-        if (finding::mayNameServer(find.key) && !finding::isForBrowsers(find.key) &&
-            !isOverridden(find, word))
-            readHost(word, before, after, find);
-    }
-}
-
-void CallSearch::readHost(std::string_view host, std::string_view before, std::string_view after,
-                          FoundCall find) {
-    const bool isAddress = isWrittenAsAddress(before, after) || namesFeignClient(before);
-    find.to = serviceAt(host, find.from);
-    find.isAddress = isAddress && !find.to.empty();
-    if (const Service* service = find.isAddress ? graph_.find(find.to)->as<Service>() : nullptr;
-        service && base::findBy(service->ports, &ServicePort::port, portAtStartOf(after)))
-        find.port = portAtStartOf(after);
-
-    const bool meansItself = host == "localhost" && find.file.contains("compose");
-    const bool isInManifests = !isLocalHost(host) && given_.valueOf(find.from, find.key);
-    if (find.to.empty() && isAddress && !find.from.empty() && !meansItself && !isInManifests)
-        find.to = workloadAt(host, portAtStartOf(after), find.from);
-
-    const std::string_view ofCompose = folders_.productOfService(host);
-    if (find.to.empty() && !ofCompose.empty() && !find.from.empty() && !isInManifests &&
-        (isAddress || isGivenAsHost(before, after)))
-        return readClient(ofCompose, false, std::move(find));
-
-    const bool isDaprId =
-        find.to.kind != "Service" && before.ends_with('"') && after.starts_with('"');
-    if (!find.to.empty() && (isAddress || isDaprId || isGivenAsHost(before, after)))
-        add(std::move(find));
-}
-
-// The value that the manifests give a variable replaces that of any other file.
-bool CallSearch::isOverridden(const FoundCall& find, std::string_view host) const {
-    const std::string* given = given_.valueOf(find.from, find.key);
-    return given && !given->contains(host);
-}
-
 bool CallSearch::callsAny(const ObjectId& caller) const {
     const auto first = certainCalls_.lower_bound({caller, {}});
     return first != certainCalls_.end() && first->first == caller;
@@ -383,21 +233,14 @@ bool CallSearch::callsAny(const ObjectId& caller) const {
 
 void CallSearch::add(FoundCall find) {
     const std::set<ObjectId>& behind = behind_[find.to];
-    if (find.to == find.from || behind.contains(find.from) ||
-        certainCalls_.contains({find.from, find.to}) || finds_.size() >= mostFinds)
-        return;
+    const bool isOwn = find.to == find.from || behind.contains(find.from);
+    if (isOwn || certainCalls_.contains({find.from, find.to}) || finds_.size() >= mostFinds) return;
 
     if (behind.size() == 1) find.to = *behind.begin();
-    const Node* target = graph_.find(find.to);
-    const bool isOnlyLink =
-        target && (isKnownStore(*target) ? isServedToBrowsers(find.file)
-                                         : isDashboard(*target) && isProgramCode(find.file));
-    // Programs often reach one another through the gateway that routes to them.
-    const bool opposesKnownCall = certainCalls_.contains({find.to, find.from}) &&
-                                  !(isGateway(find.from.name) && find.isAddress);
-    if (opposesKnownCall || shared_.leadsElsewhere(find) || isOnlyLink) return;
+    if (isImplausible(find)) return;
 
     // A store's other ports are for tools.
+    const Node* target = graph_.find(find.to);
     if (target && isKnownStore(*target) && outsideServerAt({}, find.port, {}) == Outside::No)
         find.port = 0;
 
@@ -407,15 +250,33 @@ void CallSearch::add(FoundCall find) {
     else if (!shared_.keyOf(find.from, find.to).empty())
         shared_.noteUsed(find.to);
 
-    const std::string caller = find.from.empty() ? '~' + find.file : find.from.text();
-    const auto [known, isNew] = finds_.try_emplace({caller, find.to}, find);
-    if (find.key.empty()) find.key = known->second.key;
+    keepBetter(std::move(find));
+}
 
-    // What the program's own files say is not doubted as an example is.
+bool CallSearch::isImplausible(const FoundCall& find) const {
+    const Node* target = graph_.find(find.to);
+    const bool isOnlyLink =
+        target && (isKnownStore(*target) ? isServedToBrowsers(find.file)
+                                         : isDashboard(*target) && isProgramCode(find.file));
+
+    // Programs often reach one another through the gateway that routes to them.
+    const bool isRoute = isGateway(find.from.name) && find.isAddress;
+    const bool opposesKnownCall = certainCalls_.contains({find.to, find.from}) && !isRoute;
+
+    return isOnlyLink || opposesKnownCall || shared_.leadsElsewhere(find);
+}
+
+// Each call keeps one find. A program's own file counts more than an example, and then an address
+// more than a name.
+void CallSearch::keepBetter(FoundCall find) {
+    const std::string caller = find.from.empty() ? '~' + find.file : find.from.text();
+    FoundCall& known = finds_.try_emplace({caller, find.to}, find).first->second;
+    if (find.key.empty()) find.key = known.key;
+
     const auto weightOf = [](const FoundCall& each) {
         return std::pair(!isExampleOfVariables(each.file), each.isAddress);
     };
-    if (weightOf(find) > weightOf(known->second)) known->second = std::move(find);
+    if (weightOf(find) > weightOf(known)) known = std::move(find);
 }
 
 // A worker often runs the image of a server, and uses the same stores. One with code of its own

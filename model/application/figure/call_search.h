@@ -35,6 +35,8 @@ public:
 private:
     void noteSelected(const Edge& edge);
     ObjectId ownerOf(const std::string& path, std::string_view text) const;
+    void readManifest(std::string_view text, const FoundCall& find);
+    void readSource(std::string_view text, const FoundCall& find);
     void readText(std::string_view text, FoundCall find);
     void readLibraries(std::string_view text, FoundCall find);
     void readSharedLibraries();
@@ -56,6 +58,7 @@ private:
     void readLine(std::string_view line, FoundCall find);
     void readHost(std::string_view host, std::string_view before, std::string_view after,
                   FoundCall find);
+    void readUnknownHost(std::string_view host, bool isAddress, std::int32_t port, FoundCall find);
     void readOutside(std::string_view line, FoundCall find);
     void readStoreWithoutManifests(const finding::Address& address, FoundCall find);
     bool callsAny(const ObjectId& caller) const; // For certain.
@@ -70,6 +73,8 @@ private:
     bool isOverridden(const FoundCall& find, std::string_view host) const;
     void addCallOfStore(FoundCall find, const Node& store);
     void add(FoundCall find);
+    bool isImplausible(const FoundCall& find) const;
+    void keepBetter(FoundCall find);
 
     using Finds = std::map<std::pair<std::string, ObjectId>, FoundCall>; // By caller, and target.
     void addCallsOfTwins(Finds& finds) const;

@@ -86,12 +86,6 @@ bool SharedKeys::leadsElsewhere(const FoundCall& find) const {
 }
 
 std::vector<FoundCall> SharedKeys::callsIn(std::string_view text, const FoundCall& file) {
-    // A program whose call is known, as from an init container, has no guess.
-    for (const auto& [target, keys] : spellings_)
-        if (isProgramCode(file.file) && keyOf(file.from, target).empty() &&
-            !used_.contains(target) && lineNaming(text, keys) != 0)
-            used_.insert(target);
-
     std::vector<FoundCall> calls;
     if (!guesses_.contains(file.from)) return calls;
 
