@@ -8,6 +8,7 @@
 #include "app/picture/export_remarks.h"
 #include "application/figure/tiers.h"
 #include "base/strings.h"
+#include "picture/pod_table.h"
 #include "story/workload_pods.h"
 
 #include <algorithm>
@@ -19,9 +20,10 @@ namespace {
 constexpr std::ptrdiff_t mostWorkloadsWithState = 300;
 
 void tellOfStandIn(const api::ObjectId& id) {
-    if (id.name == classOfDisks)
+    const bool isClass = id.kind == "StorageClass";
+    if (isClass && id.name == classOfDisks)
         tellLines("Claims get a cloud's disks, which can follow a pod to another worker.");
-    else if (id.name != classOfShares)
+    else if (!isClass || id.name != classOfShares)
         print(stderr, "The manifests lack the %s %s. The diagram is drawn as if it were there.\n",
               id.kind.c_str(), id.name.c_str());
 }
@@ -148,11 +150,15 @@ void keepOneControlPlane(cluster::Topology& topology) {
 
 // Nobody misses a monitor for a few minutes.
 std::ptrdiff_t programPodsOn(const cluster::Picture& now, const cluster::MachinePicture& machine) {
-    return std::ranges::count_if(now.pods, [&](const cluster::PodPicture& pod) {
-        return now.machineAt(pod.machine) == &machine && pod.look == cluster::PodLook::Ready &&
-               !cluster::runsOnEachNode(pod.workloadKind) &&
+    const auto isOfProgram = [&](std::uint32_t index) {
+        const cluster::PodPicture& pod = now.pods[index];
+        return pod.look == cluster::PodLook::Ready && !cluster::runsOnEachNode(pod.workloadKind) &&
                !application::namesMonitor(pod.workload);
-    });
+    };
+
+    const auto table = cluster::podTableOf(now);
+    return std::ranges::count_if(table->on(std::size_t(&machine - now.machines.data())),
+                                 isOfProgram);
 }
 
 std::string busiestWorkerOf(const cluster::Picture& now) {
